@@ -5,12 +5,12 @@ import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "ro
 const ENTRY = "\0entry";
 
 /**
- * @param from - The file that imports are resolved from.
+ * @param resolveFrom - The file that imports are resolved from.
  * @param options - `plugins` run before the plugin that supplies the source.
  */
-export async function bundled(
+export async function bundleProgram(
   program: string,
-  from: string,
+  resolveFrom: string,
   options: Omit<InputOptions, "input" | "plugins"> & { readonly plugins?: readonly Plugin[] } = {},
   output: OutputOptions = {},
 ): Promise<string> {
@@ -18,7 +18,7 @@ export async function bundled(
     name: "entry",
     resolveId(id, importer) {
       if (id === ENTRY) return id;
-      return importer === ENTRY ? this.resolve(id, from) : null;
+      return importer === ENTRY ? this.resolve(id, resolveFrom) : null;
     },
     load: (id) => (id === ENTRY ? program : null),
   };
@@ -34,7 +34,7 @@ export async function bundled(
 /** Bytes that `program` adds to an app, minified and gzipped. */
 export async function bundledSize(
   program: string,
-  from: string,
+  resolveFrom: string,
   external: InputOptions["external"] = [],
 ): Promise<number> {
   const options = {
@@ -47,6 +47,6 @@ export async function bundledSize(
     logLevel: "warn",
     onLog: (_, log, report) => log.code === "UNRESOLVED_IMPORT" && report("error", log),
   } satisfies InputOptions;
-  const code = await bundled(program, from, options, { minify: true });
+  const code = await bundleProgram(program, resolveFrom, options, { minify: true });
   return gzipSync(code, { level: 9 }).length;
 }

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { MODULES } from "./boundaries/modules.ts";
-import { FOR_TESTS, findViolations, PLACES, placeOf } from "./boundaries/violations.ts";
+import { findLayerEntry, findViolations, LAYER_ENTRIES, TEST_FILE_PATTERN } from "./boundaries/violations.ts";
 
 // Part of `pnpm lint`. Enforces the import layering in `boundaries/modules.ts`.
 
@@ -8,19 +8,24 @@ const PACKAGES = new URL("../packages/", import.meta.url);
 
 const files = globSync("**/*.{ts,tsx}", { cwd: PACKAGES, exclude: ["**/node_modules"] })
   .map((file) => file.replaceAll("\\", "/"))
-  .filter((file) => !FOR_TESTS.test(file) && !/^\w+\/internal\.ts$/.test(file));
-const nonEmpty = new Set(files.map(placeOf));
+  .filter((file) => !TEST_FILE_PATTERN.test(file) && !/^\w+\/internal\.ts$/.test(file));
+const usedLayerEntries = new Set(files.map(findLayerEntry));
 const modules = Object.keys(MODULES);
 
 const problems = [
   ...files.flatMap((file) => findViolations(file, readFileSync(new URL(file, PACKAGES), "utf8"))),
-  ...PLACES.filter((place) => !nonEmpty.has(place)).map(
+  ...LAYER_ENTRIES.filter((layerEntry) => !usedLayerEntries.has(layerEntry)).map(
     ({ path }) => `${path} is listed as a layer but has no source files.`,
   ),
   ...Object.entries(MODULES).flatMap(([module, { uses }], i) =>
     uses
-      .filter((used) => !modules.slice(0, i).includes(used in MODULES ? used : (placeOf(used)?.module ?? "")))
-      .map((used) => `${module} uses ${used}, which must be listed before it.`),
+      .filter(
+        (dependency) =>
+          !modules
+            .slice(0, i)
+            .includes(dependency in MODULES ? dependency : (findLayerEntry(dependency)?.module ?? "")),
+      )
+      .map((dependency) => `${module} uses ${dependency}, which must be listed before it.`),
   ),
 ];
 if (problems.length > 0) {

@@ -7,9 +7,9 @@ import { generate } from "./lua/generate.ts";
 
 const DIST = join(import.meta.dirname, "../dist");
 
-const built = globSync("*.js", { cwd: DIST }).map((file) => readFileSync(join(DIST, file), "utf8"));
+const builtSources = globSync("*.js", { cwd: DIST }).map((file) => readFileSync(join(DIST, file), "utf8"));
 const digests = [...generate().values()].join().match(/\b[0-9a-f]{40}\b/g) ?? [];
-if (!digests.every((digest) => built.some((code) => code.includes(digest)))) {
+if (!digests.every((digest) => builtSources.some((code) => code.includes(digest)))) {
   console.error(
     "The Lua in dist/ does not match the source files. Run `pnpm build --force` in the repository root.",
   );

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { InputOptions, Plugin } from "rolldown";
 import { parseSync } from "rolldown/utils";
-import { bundled } from "./bundle.ts";
-import { ENTRIES, FOR_NODE, FOR_NODE_SERVERS } from "./package/entries.ts";
+import { bundleProgram } from "./bundle.ts";
+import { ENTRIES, NODE_ONLY, NODE_ONLY_SHARING_CHUNKS } from "./package/entries.ts";
 
 // Edge code must load without Node's modules and globals. It must also do nothing on import, because Workers limit
 // startup work and bundlers only drop unused code that has no side effects.
@@ -14,7 +14,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const PROTOCOL = join(ROOT, "packages/service/protocol/");
 
 /** Schema constructors, which the lock service calls on import. */
-const SCHEMA_MAKERS = ["z", "keyInfo"];
+const SCHEMA_FACTORIES = ["z", "keyInfo"];
 
 /** Node-only globals, plus `eval`, which Workers forbid. `core/platform.ts` checks whether `process` exists. */
 const FORBIDDEN_GLOBALS = [
@@ -51,7 +51,7 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
   const missing = files.filter((file) => !existsSync(file));
   if (missing.length > 0) return missing.map((file) => `${file} is not built: run npm run build`);
 
-  const declared = new Set(
+  const declaredDependencies = new Set(
     Object.keys({
       ...manifest.dependencies,
       ...manifest.peerDependencies,
@@ -62,69 +62,71 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
   return [
     ...(manifest.sideEffects === false ? [] : ['package.json does not set "sideEffects": false']),
     ...Object.keys(manifest.dependencies ?? {}).map((name) => `${name} would be installed as a dependency`),
-    ...(await importProblems(files, declared)),
+    ...(await importProblems(files, declaredDependencies)),
   ];
 }
 
 /** Checks only our own code. Libraries are allowed to detect and use Node's globals. */
 export async function codeProblems(files: string[]): Promise<string[]> {
-  return [...(await globalProblems(files)), ...(await importWork(files))];
+  return [...(await globalProblems(files)), ...(await importSideEffectProblems(files))];
 }
 
-async function importProblems(files: string[], declared: ReadonlySet<string>): Promise<string[]> {
+async function importProblems(files: string[], declaredDependencies: ReadonlySet<string>): Promise<string[]> {
   const imports = new Set<string>();
-  await bundle(exported(files), { treeshake: false }, (id) => imports.add(id));
+  await bundle(reExportAll(files), { treeshake: false }, (id) => imports.add(id));
   return [...imports].flatMap((id) => {
     const name = id
       .split("/")
       .slice(0, id.startsWith("@") ? 2 : 1)
       .join("/");
     if (isBuiltin(id)) return `imports Node's ${id}`;
-    return declared.has(name) ? [] : `imports ${id}, which package.json does not declare`;
+    return declaredDependencies.has(name) ? [] : `imports ${id}, which package.json does not declare`;
   });
 }
 
 async function globalProblems(files: string[]): Promise<string[]> {
-  const marked = (name: string) => `__free_${name}__`;
+  const markerFor = (name: string) => `__free_${name}__`;
   // A bundler's `define` replaces only free variables, not local names, properties or strings.
   const define = Object.fromEntries(
     FORBIDDEN_GLOBALS.flatMap((name) => [
-      [name, marked(name)],
-      [`globalThis.${name}`, marked(name)],
+      [name, markerFor(name)],
+      [`globalThis.${name}`, markerFor(name)],
     ]),
   );
-  const code = await bundle(exported(files), { treeshake: false, transform: { define } });
-  return FORBIDDEN_GLOBALS.filter((name) => code.includes(marked(name))).map((name) => `uses ${name}`);
+  const code = await bundle(reExportAll(files), { treeshake: false, transform: { define } });
+  return FORBIDDEN_GLOBALS.filter((name) => code.includes(markerFor(name))).map((name) => `uses ${name}`);
 }
 
 /** Reports code that survives tree shaking when no export is used. */
-async function importWork(files: string[]): Promise<string[]> {
+async function importSideEffectProblems(files: string[]): Promise<string[]> {
   const program = files.map((file) => `import ${JSON.stringify(file)};`).join("\n");
   const code = await bundle(program, {
     // Analyze each module instead of trusting `sideEffects` in package.json.
     treeshake: {
       moduleSideEffects: (_id, isExternal) => !isExternal,
-      manualPureFunctions: SCHEMA_MAKERS,
+      manualPureFunctions: SCHEMA_FACTORIES,
       // Merely reading a property, such as `Date.now` or `Symbol.hasInstance`, doesn't count as work.
       propertyReadSideEffects: false,
     },
   });
   // Skip declarations, which have no side effects. Skip imports too, because the imported packages are checked
   // separately.
-  const work = parseSync("code.js", code).program.body.filter(
+  const statements = parseSync("code.js", code).program.body.filter(
     ({ type }) => !/^(Import|Export|Class|Function)\w*Declaration$/.test(type),
   );
-  const first = work.find(
+  const firstSideEffect = statements.find(
     (node) =>
       node.type !== "VariableDeclaration" ||
       node.declarations.some(
         ({ init }) => init && !/^(Class|Function|Arrow\w+|Array)Expression$|Literal$/.test(init.type),
       ),
   );
-  return first ? [`runs code on import: ${code.slice(first.start, first.start + 300)}`] : [];
+  return firstSideEffect
+    ? [`runs code on import: ${code.slice(firstSideEffect.start, firstSideEffect.start + 300)}`]
+    : [];
 }
 
-const exported = (files: readonly string[]) =>
+const reExportAll = (files: readonly string[]) =>
   files.map((file, i) => `export * as _${i} from ${JSON.stringify(file)};`).join("\n");
 
 /**
@@ -146,7 +148,11 @@ function bundle(
       return { id, external: true };
     },
   };
-  return bundled(program, import.meta.filename, { ...options, platform: "neutral", plugins: [externals] });
+  return bundleProgram(program, import.meta.filename, {
+    ...options,
+    platform: "neutral",
+    plugins: [externals],
+  });
 }
 
 async function entryProblems(
@@ -159,7 +165,7 @@ async function entryProblems(
 
 if (process.argv[1] === import.meta.filename) {
   const entries = Object.entries(ENTRIES).filter(
-    ([entry]) => !FOR_NODE.has(entry) && !FOR_NODE_SERVERS.has(entry),
+    ([entry]) => !NODE_ONLY.has(entry) && !NODE_ONLY_SHARING_CHUNKS.has(entry),
   );
   // Entry points share most of their code, so check them together, and individually only to locate a failure.
   const isSafe = (await entryProblems(entries)).length === 0;

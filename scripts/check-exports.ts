@@ -3,21 +3,21 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseSync } from "rolldown/utils";
-import { ENTRIES, fileOf } from "./package/entries.ts";
+import { distPathOf, ENTRIES } from "./package/entries.ts";
 
 // The package's exports are listed in a text file so every change shows up in a diff.
 // `npm run check:exports -- --update` updates the file.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const REVIEWED = join(ROOT, "test/package/exports.txt");
+const EXPORTS_FILE = join(ROOT, "test/package/exports.txt");
 
 /** Exports that Node sees at runtime are listed as values; the remaining declared names are types. */
-function currentSurface(): string {
+function listCurrentExports(): string {
   const lines: string[] = [];
   for (const subpath of Object.keys(ENTRIES)) {
     const entry = join("holdfast", subpath);
     const values = importedNames(entry);
-    const declared = declaredNames(join(ROOT, "dist", `${fileOf(subpath)}.d.ts`));
+    const declared = declaredNames(join(ROOT, "dist", `${distPathOf(subpath)}.d.ts`));
     const untyped = values.filter((name) => !declared.includes(name)).map((name) => `${name} (no type)`);
     const types = declared.filter((name) => !values.includes(name)).map((name) => `type ${name}`);
     const typed = values.filter((name) => declared.includes(name));
@@ -54,25 +54,25 @@ function declaredNames(file: string): string[] {
 }
 
 /** Prefixes each name with its entry point, because multiple entry points can export the same name. */
-function namesIn(surface: string): string[] {
-  return surface.split(/^(?=\S)/m).flatMap((section) => {
+function qualifiedNames(exportList: string): string[] {
+  return exportList.split(/^(?=\S)/m).flatMap((section) => {
     const [entry, ...names] = section.trim().split("\n  ");
     return names.map((name) => `${entry}: ${name}`);
   });
 }
 
-function changes(before: string, after: string): string[] {
-  const [old, now] = [namesIn(before), namesIn(after)];
+function diffExports(before: string, after: string): string[] {
+  const [oldNames, newNames] = [qualifiedNames(before), qualifiedNames(after)];
   return [
-    ...old.filter((line) => !now.includes(line)).map((line) => `- ${line}`),
-    ...now.filter((line) => !old.includes(line)).map((line) => `+ ${line}`),
+    ...oldNames.filter((line) => !newNames.includes(line)).map((line) => `- ${line}`),
+    ...newNames.filter((line) => !oldNames.includes(line)).map((line) => `+ ${line}`),
   ];
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const surface = currentSurface();
-  if (process.argv.includes("--update")) writeFileSync(REVIEWED, surface);
-  const differences = changes(readFileSync(REVIEWED, "utf8"), surface);
+  const exportList = listCurrentExports();
+  if (process.argv.includes("--update")) writeFileSync(EXPORTS_FILE, exportList);
+  const differences = diffExports(readFileSync(EXPORTS_FILE, "utf8"), exportList);
   console.log(differences.length > 0 ? "FAILED: the public exports differ from the reviewed list" : "ok");
   for (const line of differences) console.log(`  ${line}`);
   if (differences.length > 0) {

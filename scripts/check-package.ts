@@ -19,20 +19,21 @@ interface PackedFile {
 
 const folder = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 try {
-  const packed = output("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder]);
-  const [{ filename, files }] = JSON.parse(packed) as [{ filename: string; files: PackedFile[] }];
+  const packOutput = runCommand("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder]);
+  const [{ filename, files }] = JSON.parse(packOutput) as [{ filename: string; files: PackedFile[] }];
   const file = join(folder, filename);
-  const manual = sizeOf(files.filter(({ path }) => /^(docs|examples)\//.test(path)));
-  const code = sizeOf(files) - manual;
+  const manualBytes = sizeOf(files.filter(({ path }) => /^(docs|examples)\//.test(path)));
+  const codeBytes = sizeOf(files) - manualBytes;
   console.log(
-    `${statSync(file).size} bytes packed; installed: ${code} bytes of code and ${manual} bytes of docs`,
+    `${statSync(file).size} bytes packed; installed: ${codeBytes} bytes of code and ${manualBytes} bytes of docs`,
   );
-  if (code > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
-  if (manual > MAX_MANUAL_BYTES) throw new Error(`the docs and examples exceed ${MAX_MANUAL_BYTES} bytes`);
-  const dead = deadLinks(files.map(({ path }) => path));
-  if (dead.length > 0)
-    throw new Error(`these links point to files that aren't in the package:\n${dead.join("\n")}`);
-  output("publint", ["--strict", file]);
+  if (codeBytes > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
+  if (manualBytes > MAX_MANUAL_BYTES)
+    throw new Error(`the docs and examples exceed ${MAX_MANUAL_BYTES} bytes`);
+  const brokenLinks = findBrokenLinks(files.map(({ path }) => path));
+  if (brokenLinks.length > 0)
+    throw new Error(`these links point to files that aren't in the package:\n${brokenLinks.join("\n")}`);
+  runCommand("publint", ["--strict", file]);
 } finally {
   rmSync(folder, { recursive: true });
 }
@@ -41,18 +42,18 @@ function sizeOf(files: readonly PackedFile[]): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
-function deadLinks(packed: readonly string[]): string[] {
-  const pages = packed.filter((path) => path.endsWith(".md"));
+function findBrokenLinks(packedPaths: readonly string[]): string[] {
+  const pages = packedPaths.filter((path) => path.endsWith(".md"));
   return pages.flatMap((page) => {
     const text = readFileSync(join(ROOT, page), "utf8").replace(/^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm, "");
     return [...text.matchAll(/\]\((?!\w+:)([^)\s#]+)/g)]
       .map(([, path = ""]) => posix.join(posix.dirname(page), decodeURIComponent(path)))
-      .filter((target) => !packed.some((path) => path === target || path.startsWith(`${target}/`)))
+      .filter((target) => !packedPaths.some((path) => path === target || path.startsWith(`${target}/`)))
       .map((target) => `${page}: ${target}`);
   });
 }
 
-function output(command: string, args: readonly string[]): string {
+function runCommand(command: string, args: readonly string[]): string {
   const { status, stdout, stderr } = spawnSync(command, args, { cwd: ROOT, encoding: "utf8" });
   if (status !== 0) throw new Error(`${command} failed:\n${stdout}${stderr}`);
   return stdout;

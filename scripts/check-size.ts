@@ -7,7 +7,7 @@ import { bundledSize } from "./bundle.ts";
 // `npm run check:size` measures what each import adds to an app, minified and gzipped.
 
 /** Fixed limits that aren't adjusted as sizes change. A change that would exceed one must remove something else. */
-const CEILINGS = {
+const SIZE_LIMITS = {
   '{ isFirst } from "holdfast/first"': 17_000,
   '{ createLocks } from "holdfast"': 62_000,
   '{ createOnce } from "holdfast/once"': 66_000,
@@ -19,14 +19,14 @@ const CEILINGS = {
   '{ createCronOver } from "holdfast/cron"': 37_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
-const PAGE = "docs/concepts/costs.md";
+const COSTS_PAGE = "docs/concepts/costs.md";
 /**
- * How far the sizes in `PAGE` can be off. The page states this tolerance, so small changes don't require editing it.
+ * How far the sizes in `COSTS_PAGE` can be off. The page states this tolerance, so small changes don't require editing it.
  */
 const PAGE_TOLERANCE = 0.05;
 
-function check(what: string, size: number, max: number): void {
-  console.log(`${size > max ? "FAILED" : "ok"}: ${what}: ${size} bytes (limit: ${max})`);
+function check(label: string, size: number, max: number): void {
+  console.log(`${size > max ? "FAILED" : "ok"}: ${label}: ${size} bytes (limit: ${max})`);
   if (size > max) process.exitCode = 1;
 }
 
@@ -44,38 +44,38 @@ function unminifiedSize(program: string): number {
   return gzipSync(outputFiles[0]?.contents ?? "").length;
 }
 
-function checkStated(what: string, statedKb: string | undefined, bytes: number): void {
+function checkDocumentedSize(label: string, documentedKb: string | undefined, bytes: number): void {
   const kB = bytes / 1000;
-  const isTrue = Math.abs(Number(statedKb) - kB) <= kB * PAGE_TOLERANCE;
+  const isAccurate = Math.abs(Number(documentedKb) - kB) <= kB * PAGE_TOLERANCE;
   console.log(
-    `${isTrue ? "ok" : "FAILED"}: ${PAGE}: ${what}: stated ${statedKb} kB, measured ${Math.round(kB)} kB`,
+    `${isAccurate ? "ok" : "FAILED"}: ${COSTS_PAGE}: ${label}: stated ${documentedKb} kB, measured ${Math.round(kB)} kB`,
   );
-  if (!isTrue) process.exitCode = 1;
+  if (!isAccurate) process.exitCode = 1;
 }
 
 async function checkPage(): Promise<void> {
-  const page = readFileSync(new URL(`../${PAGE}`, import.meta.url), "utf8");
+  const page = readFileSync(new URL(`../${COSTS_PAGE}`, import.meta.url), "utf8");
   const imports = [...page.matchAll(/^\| `(\w+)` \| `([\w/-]+)` \| (\d+) kB \| (\d+) kB \|$/gm)].map(
-    ([, name, entry, ...kB]) => ({ what: name, program: `export { ${name} } from "${entry}";`, kB }),
+    ([, name, entry, ...kB]) => ({ label: name, program: `export { ${name} } from "${entry}";`, kB }),
   );
-  const together = {
-    what: "all together",
+  const combinedRow = {
+    label: "all together",
     program: imports.map(({ program }) => program).join(""),
     kB: /^\| [^|]+ \| \| (\d+) kB \| (\d+) kB \|$/m.exec(page)?.slice(1) ?? [],
   };
-  const rows = [...imports, together];
-  if (together.kB.length === 0 || rows.length !== page.match(/kB \|$/gm)?.length)
+  const rows = [...imports, combinedRow];
+  if (combinedRow.kB.length === 0 || rows.length !== page.match(/kB \|$/gm)?.length)
     throw new Error(
-      `${PAGE}: a row in the table of sizes is missing or isn't in the format that this check reads.`,
+      `${COSTS_PAGE}: a row in the table of sizes is missing or isn't in the format that this check reads.`,
     );
-  for (const { what, program, kB } of rows) {
-    checkStated(`${what}, minified`, kB[0], await bundledSize(program, import.meta.filename));
-    checkStated(`${what}, not minified`, kB[1], unminifiedSize(program));
+  for (const { label, program, kB } of rows) {
+    checkDocumentedSize(`${label}, minified`, kB[0], await bundledSize(program, import.meta.filename));
+    checkDocumentedSize(`${label}, not minified`, kB[1], unminifiedSize(program));
   }
 }
 
 await checkPage();
-for (const [what, max] of Object.entries(CEILINGS))
-  check(what, await bundledSize(`export ${what};`, import.meta.filename), max);
+for (const [label, max] of Object.entries(SIZE_LIMITS))
+  check(label, await bundledSize(`export ${label};`, import.meta.filename), max);
 for (const file of globSync(new URL("../dist/site/assets/dashboard-*.js", import.meta.url).pathname))
   check("the dashboard's script", gzipSync(readFileSync(file)).length, MAX_DASHBOARD_BYTES);

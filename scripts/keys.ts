@@ -13,6 +13,8 @@ const { run } = await import("../packages/cli/program.ts");
 
 // The old script also accepted --url and --tenant before the command.
 const args = process.argv.slice(2);
-const at = args.findIndex((arg, i) => !arg.startsWith("-") && !/^--[\w-]+$/.test(args[i - 1] ?? ""));
-const ordered = at < 0 ? args : [...args.splice(at, 1), ...args];
-process.exitCode = (await run(["keys", ...ordered], "0.0.0")) === 0 ? 0 : 1;
+const commandIndex = args.findIndex(
+  (arg, i) => !arg.startsWith("-") && !/^--[\w-]+$/.test(args[i - 1] ?? ""),
+);
+const reorderedArgs = commandIndex < 0 ? args : [...args.splice(commandIndex, 1), ...args];
+process.exitCode = (await run(["keys", ...reorderedArgs], "0.0.0")) === 0 ? 0 : 1;

@@ -11,20 +11,20 @@ import { withAbsoluteLinks, withInstallFromNpm } from "./package/published-pages
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const manifest = JSON.parse(read("package.json"));
 const USAGE = `Run: node scripts/publish.mjs v${manifest.version} https://github.com/OWNER/NAME`;
-const [tag = "", address = "", ...forNpm] = argv.slice(2);
+const [tag = "", repositoryArg = "", ...npmArgs] = argv.slice(2);
 
 // The `prepublishOnly` script runs this check. A version can't be republished, so broken links would stay on npm.
 if (tag === "--check") {
-  if (!manifest.repository) refuse("The repository URL is required for the README's links on npm.");
+  if (!manifest.repository) fail("The repository URL is required for the README's links on npm.");
   exit();
 }
 
 // The URL may be copied from a browser or `git remote -v`.
-const repository = address.replace(/(\.git)?\/*$/, "");
+const repository = repositoryArg.replace(/(\.git)?\/*$/, "");
 if (tag !== `v${manifest.version}`)
-  refuse(`The tag is ${tag || "missing"}, but package.json has version ${manifest.version}.`);
+  fail(`The tag is ${tag || "missing"}, but package.json has version ${manifest.version}.`);
 if (!/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(repository))
-  refuse("The second argument must be the repository's HTTPS URL, which is used for the links on npm.");
+  fail("The second argument must be the repository's HTTPS URL, which is used for the links on npm.");
 
 // A published fork links to its own repository.
 const links = {
@@ -33,16 +33,16 @@ const links = {
   bugs: { url: `${repository}/issues` },
 };
 /** Files that differ on npm. They're restored after publishing. */
-const published = {
+const publishedFiles = {
   "package.json": `${JSON.stringify({ ...manifest, ...links }, null, 2)}\n`,
   "README.md": withAbsoluteLinks(withInstallFromNpm(read("README.md")), repository, tag),
   "docs/start/install.md": withInstallFromNpm(read("docs/start/install.md")),
 };
-const originals = Object.fromEntries(Object.keys(published).map((file) => [file, read(file)]));
+const originals = Object.fromEntries(Object.keys(publishedFiles).map((file) => [file, read(file)]));
 // Ctrl-C (at the one-time password prompt, for example) stops npm. This process must survive to restore the files.
 process.on("SIGINT", () => {});
 try {
-  write(published);
+  write(publishedFiles);
   process.exitCode = publish();
 } finally {
   write(originals);
@@ -51,11 +51,19 @@ try {
 function publish() {
   // Publish a prerelease under the `next` dist-tag, so `npm install holdfast` doesn't install it. npm requires
   // prereleases to have a separate tag.
-  const channel = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
+  const distTagArgs = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
   // Provenance requires the workflow's identity, which other machines don't have.
-  const signed = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];
+  const provenanceArgs = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];
   // Force lifecycle scripts on. If they were disabled, npm would publish the package without building it.
-  const args = ["publish", "--access", "public", "--ignore-scripts=false", ...channel, ...signed, ...forNpm];
+  const args = [
+    "publish",
+    "--access",
+    "public",
+    "--ignore-scripts=false",
+    ...distTagArgs,
+    ...provenanceArgs,
+    ...npmArgs,
+  ];
   return (
     spawnSync("npm", args, { cwd: ROOT, stdio: "inherit", shell: process.platform === "win32" }).status ?? 1
   );
@@ -72,7 +80,7 @@ function write(files) {
 }
 
 /** @param {string} reason */
-function refuse(reason) {
+function fail(reason) {
   console.error(`${reason} Nothing was published.\n${USAGE}`);
   exit(1);
 }

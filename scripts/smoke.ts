@@ -8,30 +8,30 @@ import type { Lease } from "../packages/sdk/core/index.ts";
 // any fail, and 2 if an environment variable is missing.
 
 /** State shared by the checks. Includes the current lease so it can be released after a failure. */
-interface Scene {
+interface CheckContext {
   readonly client: Client;
   /** @throws Error with the response details if the status doesn't match. */
-  get(path: string, status?: number, key?: string): Promise<Answer>;
+  get(path: string, status?: number, key?: string): Promise<HttpResponse>;
   /** A unique lock name with a prefix that the key allows. */
   name: string;
   lease: Lease | undefined;
   scopes: readonly string[];
 }
 
-interface Answer {
+interface HttpResponse {
   readonly text: string;
   // biome-ignore lint/suspicious/noExplicitAny: each check knows which fields it expects
   readonly json: any;
 }
 
-const PATIENCE_MS = 40_000;
+const REQUEST_TIMEOUT_MS = 40_000;
 const TTL_MS = 20_000;
 const HEAD_START_MS = 500;
 
 /** Thrown when a check can't run with this key. */
-class Skipped extends Error {}
+class SkippedCheck extends Error {}
 
-const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
+const CHECKS: Record<string, (context: CheckContext) => Promise<void>> = {
   "the service and its database respond": async ({ get }) => void (await get("/healthz")),
   "the OpenAPI document is served": async ({ get }) => {
     const { json } = await get("/openapi.json");
@@ -42,38 +42,41 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
     const { json } = await get("/v1/me", 401, "smoke-test-with-a-key-that-is-wrong");
     expectThat(json.code === "unauthorized", `unexpected error code ${json.code}`);
   },
-  "the key can acquire locks": async (scene) => {
-    const { json } = await scene.get("/v1/me");
-    scene.scopes = json.scopes;
-    scene.name = `${json.prefixes[0]}smoke-${randomUUID()}`;
+  "the key can acquire locks": async (context) => {
+    const { json } = await context.get("/v1/me");
+    context.scopes = json.scopes;
+    context.name = `${json.prefixes[0]}smoke-${randomUUID()}`;
     expectThat(json.scopes.includes("locks:acquire"), "the key lacks the scope locks:acquire");
   },
-  "a lock can be acquired": async (scene) => {
-    scene.lease = await scene.client.acquire(scene.name, { ttlMs: TTL_MS });
-    expectThat(Number.isSafeInteger(scene.lease.fence), "the lease has no fencing token");
+  "a lock can be acquired": async (context) => {
+    context.lease = await context.client.acquire(context.name, { ttlMs: TTL_MS });
+    expectThat(Number.isSafeInteger(context.lease.fence), "the lease has no fencing token");
   },
   "a held lock is not granted again": async ({ client, name }) => {
     expectThat((await client.tryAcquire(name)) === null, "there are two holders");
   },
-  "the lease can be extended": async (scene) => {
-    const remainingMs = await held(scene).extend(2 * TTL_MS);
+  "the lease can be extended": async (context) => {
+    const remainingMs = await currentLease(context).extend(2 * TTL_MS);
     expectThat(remainingMs > TTL_MS, `only ${remainingMs} ms remain`);
   },
-  "the lock can be inspected": async (scene) => {
-    if (!scene.scopes.includes("locks:read")) throw new Skipped("the key lacks the scope locks:read");
-    const { json, text } = await scene.get(`/v1/locks/${encodeURIComponent(scene.name)}`);
+  "the lock can be inspected": async (context) => {
+    if (!context.scopes.includes("locks:read")) throw new SkippedCheck("the key lacks the scope locks:read");
+    const { json, text } = await context.get(`/v1/locks/${encodeURIComponent(context.name)}`);
     expectThat(json.held === true, "the lock is not shown as held");
-    expectThat(!text.includes(held(scene).toJSON().owner), "the response contains the owner's secret");
+    expectThat(
+      !text.includes(currentLease(context).toJSON().owner),
+      "the response contains the owner's secret",
+    );
   },
-  "a waiter gets the lock when it is released": async (scene) => {
-    const before = held(scene);
-    const waiting = scene.client.acquire(scene.name, { ttlMs: TTL_MS, waitMs: TTL_MS });
+  "a waiter gets the lock when it is released": async (context) => {
+    const previousLease = currentLease(context);
+    const waiting = context.client.acquire(context.name, { ttlMs: TTL_MS, waitMs: TTL_MS });
     // Give the waiter time to join the queue. If it arrives after the release instead, the lock is free and the check
     // still passes.
     await sleep(HEAD_START_MS);
-    await before.release();
-    scene.lease = await waiting;
-    expectThat(scene.lease.fence > before.fence, "the fencing token did not increase");
+    await previousLease.release();
+    context.lease = await waiting;
+    expectThat(context.lease.fence > previousLease.fence, "the fencing token did not increase");
   },
   "a wait can be canceled": async ({ client, name }) => {
     const signal = AbortSignal.timeout(HEAD_START_MS);
@@ -82,28 +85,28 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
       .catch((error: Error) => error.name);
     expectThat(outcome === "TimeoutError", "the wait was not canceled");
   },
-  "the lock can be released": async (scene) => {
-    const outcome = await held(scene).release();
+  "the lock can be released": async (context) => {
+    const outcome = await currentLease(context).release();
     expectThat(outcome === "released", `unexpected outcome ${outcome}`);
-    scene.lease = undefined;
+    context.lease = undefined;
   },
-  "the history contains these events": async (scene) => {
-    if (!scene.scopes.includes("locks:read")) throw new Skipped("the key lacks the scope locks:read");
+  "the history contains these events": async (context) => {
+    if (!context.scopes.includes("locks:read")) throw new SkippedCheck("the key lacks the scope locks:read");
     for (let tries = 0; tries < 10; tries++) {
-      const { json } = await scene.get(`/v1/history?name=${encodeURIComponent(scene.name)}`);
+      const { json } = await context.get(`/v1/history?name=${encodeURIComponent(context.name)}`);
       if (json.events.some(({ type }: { type: string }) => type === "released")) return;
       await sleep(HEAD_START_MS);
     }
-    throw new Skipped("no release was recorded; the history may be disabled");
+    throw new SkippedCheck("no release was recorded; the history may be disabled");
   },
 };
 
 /** @throws Error if the condition is false. */
-function expectThat(right: boolean, otherwise: string): void {
-  if (!right) throw new Error(otherwise);
+function expectThat(condition: boolean, message: string): void {
+  if (!condition) throw new Error(message);
 }
 
-function held({ lease }: Scene): Lease {
+function currentLease({ lease }: CheckContext): Lease {
   if (!lease) throw new Error("there is no lease");
   return lease;
 }
@@ -117,30 +120,39 @@ async function main(): Promise<number> {
     return 2;
   }
   await using client = createClient({ url, token });
-  const scene: Scene = { client, get: getterOf(url, token), name: "", lease: undefined, scopes: [] };
+  const context: CheckContext = {
+    client,
+    get: createGet(url, token),
+    name: "",
+    lease: undefined,
+    scopes: [],
+  };
   let failed = 0;
-  for (const [what, check] of Object.entries(CHECKS)) {
-    const started = performance.now();
-    const outcome = await check(scene).then(
-      () => ({ mark: "ok     ", remark: "" }),
-      (error: Error) => ({ mark: error instanceof Skipped ? "skipped" : "FAILED ", remark: causeOf(error) }),
+  for (const [title, check] of Object.entries(CHECKS)) {
+    const startedAt = performance.now();
+    const outcome = await check(context).then(
+      () => ({ label: "ok     ", detail: "" }),
+      (error: Error) => ({
+        label: error instanceof SkippedCheck ? "skipped" : "FAILED ",
+        detail: describeError(error),
+      }),
     );
-    if (outcome.mark === "FAILED ") failed++;
-    const took = `${Math.round(performance.now() - started)} ms`.padStart(9);
-    console.log(`${outcome.mark} ${what.padEnd(38)}${took}  ${outcome.remark}`.trimEnd());
+    if (outcome.label === "FAILED ") failed++;
+    const duration = `${Math.round(performance.now() - startedAt)} ms`.padStart(9);
+    console.log(`${outcome.label} ${title.padEnd(38)}${duration}  ${outcome.detail}`.trimEnd());
     // Without a response or a lock, all later checks would fail for the same reason.
-    if (failed > 0 && scene.lease === undefined && scene.name === "") break;
+    if (failed > 0 && context.lease === undefined && context.name === "") break;
   }
-  await scene.lease?.release().catch(() => {});
+  await context.lease?.release().catch(() => {});
   console.log(failed === 0 ? "\nThe service works." : `\n${failed} of the checks failed.`);
   return failed === 0 ? 0 : 1;
 }
 
-function getterOf(url: string, token: string): Scene["get"] {
+function createGet(url: string, token: string): CheckContext["get"] {
   return async (path, status = 200, key = token) => {
     const response = await fetch(url.replace(/\/+$/, "") + path, {
       headers: { authorization: `Bearer ${key}` },
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     });
     const text = await response.text();
     const json = parse(text);
@@ -157,6 +169,6 @@ function parse(text: string) {
   }
 }
 
-function causeOf({ message, cause }: Error): string {
+function describeError({ message, cause }: Error): string {
   return cause instanceof Error ? `${message}: ${cause.message}` : message;
 }

@@ -13,7 +13,7 @@ await import("./start.ts");
 
 /** @param {string[]} args */
 async function run(...args) {
-  const withTsx = ["--import", import.meta.resolve("tsx"), ...args];
-  const [code] = await once(spawn(execPath, withTsx, { cwd: ROOT, stdio: "inherit" }), "close");
+  const nodeArgs = ["--import", import.meta.resolve("tsx"), ...args];
+  const [code] = await once(spawn(execPath, nodeArgs, { cwd: ROOT, stdio: "inherit" }), "close");
   if (code !== 0) exit(1);
 }

@@ -1,7 +1,7 @@
 import { isCi } from "../packages/dev/testing/node/engines.ts";
 import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis-process.ts";
 import { installOnDebian } from "./installers/debian.ts";
-import { bringRedisServer } from "./installers/redis-server.ts";
+import { installRedisServer } from "./installers/redis-server.ts";
 
 // `node scripts/system-packages.ts redis-server chromium` checks for test dependencies that npm can't install. Redis is
 // installed in `node_modules`, never system-wide. The others are only installed when running as root on Debian, as in a
@@ -10,67 +10,79 @@ import { bringRedisServer } from "./installers/redis-server.ts";
 interface SystemPackage {
   /** The installed executable's path, or `null`. */
   path(): string | null;
-  bring(): void;
+  autoInstall(): void;
   /** What's skipped without this package. */
-  readonly leftOut: string;
+  readonly skippedMessage: string;
   /** Install commands for Debian and, where the tests support them, Fedora and macOS. */
-  readonly install: readonly string[];
+  readonly installCommands: readonly string[];
 }
 
 /** Keyed by Debian package name. */
-const KNOWN: Readonly<Record<string, SystemPackage>> = {
+const SYSTEM_PACKAGES: Readonly<Record<string, SystemPackage>> = {
   "redis-server": {
     path: redisServerPath,
-    bring: bringRedisServer,
-    leftOut: "tests on a real redis-server do not run.\nThe same tests run on Valkey as WebAssembly.",
-    install: ["sudo apt-get install redis-server", "sudo dnf install redis", "brew install redis"],
+    autoInstall: installRedisServer,
+    skippedMessage: "tests on a real redis-server do not run.\nThe same tests run on Valkey as WebAssembly.",
+    installCommands: ["sudo apt-get install redis-server", "sudo dnf install redis", "brew install redis"],
   },
   "lua-check": {
     path: () => findProgram("luacheck"),
-    bring: () => installOnDebian("lua-check"),
-    leftOut: "the Lua scripts cannot be linted.",
-    install: ["sudo apt-get install lua-check", "sudo luarocks install luacheck", "brew install luacheck"],
+    autoInstall: () => installOnDebian("lua-check"),
+    skippedMessage: "the Lua scripts cannot be linted.",
+    installCommands: [
+      "sudo apt-get install lua-check",
+      "sudo luarocks install luacheck",
+      "brew install luacheck",
+    ],
   },
   chromium: {
     path: chromiumPath,
-    bring: () => installOnDebian("chromium"),
-    leftOut: "browser tests do not run.\nThe same scenarios run in every other runtime.",
-    install: ["sudo apt-get install chromium", "sudo dnf install chromium", "brew install --cask chromium"],
+    autoInstall: () => installOnDebian("chromium"),
+    skippedMessage: "browser tests do not run.\nThe same scenarios run in every other runtime.",
+    installCommands: [
+      "sudo apt-get install chromium",
+      "sudo dnf install chromium",
+      "brew install --cask chromium",
+    ],
   },
   "firefox-esr": {
     path: firefoxPath,
-    bring: () => installOnDebian("firefox-esr"),
-    leftOut: "Firefox tests do not run.",
-    install: ["sudo apt-get install firefox-esr", "sudo dnf install firefox", "brew install --cask firefox"],
+    autoInstall: () => installOnDebian("firefox-esr"),
+    skippedMessage: "Firefox tests do not run.",
+    installCommands: [
+      "sudo apt-get install firefox-esr",
+      "sudo dnf install firefox",
+      "brew install --cask firefox",
+    ],
   },
   "webkit2gtk-driver": {
     path: webKitDriverPath,
-    bring: () => installOnDebian("webkit2gtk-driver"),
-    leftOut: "WebKit tests do not run.",
-    install: ["sudo apt-get install webkit2gtk-driver"],
+    autoInstall: () => installOnDebian("webkit2gtk-driver"),
+    skippedMessage: "WebKit tests do not run.",
+    installCommands: ["sudo apt-get install webkit2gtk-driver"],
   },
   xvfb: {
     path: xvfbPath,
-    bring: () => installOnDebian("xvfb"),
-    leftOut: "WebKit tests, which need a display, do not run.",
-    install: ["sudo apt-get install xvfb"],
+    autoInstall: () => installOnDebian("xvfb"),
+    skippedMessage: "WebKit tests, which need a display, do not run.",
+    installCommands: ["sudo apt-get install xvfb"],
   },
 };
 
-const CHROMIUM = [
+const CHROMIUM_EXECUTABLES = [
   ...["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"],
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];
 
 export function chromiumPath(): string | null {
-  return CHROMIUM.map(findProgram).find((path) => path !== null) ?? null;
+  return CHROMIUM_EXECUTABLES.map(findProgram).find((path) => path !== null) ?? null;
 }
 
-const FIREFOX = ["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"];
+const FIREFOX_EXECUTABLES = ["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"];
 
 export function firefoxPath(): string | null {
-  return FIREFOX.map(findProgram).find((path) => path !== null) ?? null;
+  return FIREFOX_EXECUTABLES.map(findProgram).find((path) => path !== null) ?? null;
 }
 
 /** The absolute path of WebKitGTK's WebDriver server, which includes a browser, or `null`. */
@@ -84,24 +96,24 @@ export function xvfbPath(): string | null {
 }
 
 function reportMissing(name: string, problem: string): void {
-  const { leftOut = "", install = [] } = KNOWN[name] ?? {};
+  const { skippedMessage = "", installCommands = [] } = SYSTEM_PACKAGES[name] ?? {};
   console.error(`
-${isCi() ? "FAILED" : "NOT RUN"}: ${name} is not installed, so ${leftOut}
+${isCi() ? "FAILED" : "NOT RUN"}: ${name} is not installed, so ${skippedMessage}
 Reason: ${problem}
 To run everything, install it with your package manager and try again:
 
-  ${install.join("\n  ")}
+  ${installCommands.join("\n  ")}
 `);
   if (isCi()) process.exitCode = 1;
 }
 
 if (process.argv[1] === import.meta.filename)
   for (const name of process.argv.slice(2)) {
-    const known = KNOWN[name];
-    if (!known) throw new Error(`${name} is not one of ${Object.keys(KNOWN).join(", ")}`);
-    if (known.path() !== null) continue;
+    const systemPackage = SYSTEM_PACKAGES[name];
+    if (!systemPackage) throw new Error(`${name} is not one of ${Object.keys(SYSTEM_PACKAGES).join(", ")}`);
+    if (systemPackage.path() !== null) continue;
     try {
-      known.bring();
+      systemPackage.autoInstall();
     } catch (error) {
       reportMissing(name, (error as Error).message);
     }

@@ -8,17 +8,17 @@ import { ROOT, run } from "./workspace.mjs";
 import "./setup.mjs";
 
 env.NODE_OPTIONS = `${env.NODE_OPTIONS ?? ""} --disable-warning=ExperimentalWarning`;
-const given = argv.slice(2).filter((word) => word !== "--");
-const [first = "", ...rest] = given;
+const cliArgs = argv.slice(2).filter((arg) => arg !== "--");
+const [first = "", ...rest] = cliArgs;
 if (first === "versions") {
   run("node", "scripts/system-packages.ts", "redis-server");
   run("node", "test/releases/baseline/run.ts", ...rest);
 } else if (Object.hasOwn(GROUPS, first)) {
   vitest("--project", first, ...rest);
-} else if (/^[^-]/.test(first) || given.some(isPath)) {
-  vitest(...given.map((word) => (isPath(word) ? fromRoot(word) : word)));
+} else if (/^[^-]/.test(first) || cliArgs.some(isPath)) {
+  vitest(...cliArgs.map((arg) => (isPath(arg) ? fromRoot(arg) : arg)));
 } else {
-  vitest("--project", "quick", ...given);
+  vitest("--project", "quick", ...cliArgs);
 }
 
 /** @param {string[]} args */
@@ -26,9 +26,9 @@ function vitest(...args) {
   run("vitest", "run", "--config", fromRoot("vitest.config.ts"), ...args);
 }
 
-/** @param {string} word */
-function isPath(word) {
-  return /[\\/]|\.test\.tsx?$/.test(word) && existsSync(word);
+/** @param {string} arg */
+function isPath(arg) {
+  return /[\\/]|\.test\.tsx?$/.test(arg) && existsSync(arg);
 }
 
 /** @param {string} path */

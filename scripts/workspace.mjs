@@ -13,7 +13,12 @@ const { packageManager } = JSON.parse(readFileSync(join(ROOT, "package.json"), "
  * pnpm flags that install only the package's libraries and the tools that build it on Node 20 or later. That's a tenth
  * of the full install.
  */
-const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--config.node-version=20.19.0"];
+const BUILD_ONLY_FLAGS = [
+  "--prod",
+  "--filter=./packages/*",
+  "--filter=./scripts",
+  "--config.node-version=20.19.0",
+];
 
 // The workspace installs its own Node, pnpm, and possibly Redis here.
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
@@ -21,25 +26,28 @@ env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 /**
  * If nothing has changed, this takes about a second.
  *
- * @param {"workspace" | "build"} need
+ * @param {"workspace" | "build"} target
  */
-export function install(need) {
-  const isWhole = existsSync(join(ROOT, "node_modules/turbo"));
-  const isThere = isWhole || (need === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
+export function install(target) {
+  const isFullInstall = existsSync(join(ROOT, "node_modules/turbo"));
+  const isInstalled =
+    isFullInstall || (target === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
   // pnpm already updates the installation before running a script.
-  if (isThere && env.npm_config_user_agent?.startsWith("pnpm/")) return;
-  if (!isThere) console.error(`Installing ${need} dependencies (first run only)`);
+  if (isInstalled && env.npm_config_user_agent?.startsWith("pnpm/")) return;
+  if (!isInstalled) console.error(`Installing ${target} dependencies (first run only)`);
   // Don't inherit npm settings such as --global, --dry-run, and --omit.
-  const inherited = Object.entries(env).filter(([name]) => !/^npm_(?!config_(cache|registry))/i.test(name));
-  const pnpm = ["--yes", "--prefer-offline", packageManager, "--reporter=append-only"];
-  const part = isWhole || need === "workspace" ? [] : FOR_BUILD;
+  const inheritedEnv = Object.entries(env).filter(
+    ([name]) => !/^npm_(?!config_(cache|registry))/i.test(name),
+  );
+  const pnpmArgs = ["--yes", "--prefer-offline", packageManager, "--reporter=append-only"];
+  const filterFlags = isFullInstall || target === "workspace" ? [] : BUILD_ONLY_FLAGS;
   const { status, stdout, stderr, error } = spawnSync(
     "npx",
-    [...pnpm, "install", "--frozen-lockfile", "--prefer-offline", ...part],
+    [...pnpmArgs, "install", "--frozen-lockfile", "--prefer-offline", ...filterFlags],
     {
       cwd: ROOT,
       // Without `CI`, pnpm would prompt before upgrading a partial install to a full one.
-      env: { ...Object.fromEntries(inherited), CI: "true", HOLDFAST_BUILD: "later" },
+      env: { ...Object.fromEntries(inheritedEnv), CI: "true", HOLDFAST_BUILD: "later" },
       encoding: "utf8",
       shell: platform === "win32",
     },

@@ -8,13 +8,13 @@ process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
   process.exit(0);
 });
 
-let signalled: NodeJS.Signals | undefined;
+let exitSignal: NodeJS.Signals | undefined;
 const exitCode = await run(process.argv.slice(2), manifest.version, (signal) => {
-  signalled = signal;
+  exitSignal = signal;
 });
 // Exit once the output is written, without waiting for streams to close.
 process.stdout.write("", () => {
   // Re-raise SIGINT. On Ctrl-C, a shell breaks out of a loop only if this process dies from that signal.
-  if (signalled === "SIGINT" && process.platform !== "win32") process.kill(process.pid, signalled);
+  if (exitSignal === "SIGINT" && process.platform !== "win32") process.kill(process.pid, exitSignal);
   process.exit(exitCode);
 });

@@ -3,11 +3,11 @@ import { createClient } from "@holdfast/sdk/client";
 import { cronCommands } from "@holdfast/sdk/client/cron";
 import { type CronCommands, storeCommands } from "@holdfast/sdk/cron";
 import { findDatabase, isTcpUrl, readNamespace, readPair, UPSTASH_VARIABLES } from "@holdfast/sdk/internal";
-import { backgroundWork, waitAtMost } from "./background.ts";
+import { trackBackgroundWork, waitAtMost } from "./background.ts";
 import { type Database, restDatabase, tcpDatabase } from "./doctor/database.ts";
-import { checkConnection, type Environment, environment } from "./environment.ts";
-import { EXIT, Failure, usage } from "./failure.ts";
-import { keysInDatabase, keysInService, type OnceKeys } from "./once-keys.ts";
+import { checkConnectionValue, type Environment, loadEnvironment } from "./environment.ts";
+import { EXIT, Failure, usageError } from "./failure.ts";
+import { databaseOnceKeys, type OnceKeys, serviceOnceKeys } from "./once-keys.ts";
 import { useProxy } from "./proxy.ts";
 import { tcpStore } from "./tcp-store.ts";
 
@@ -33,9 +33,9 @@ export interface Connection {
 type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 
 /** Maximum time that background work can delay exit. */
-const SETTLE_MS = 2000;
+const BACKGROUND_TIMEOUT_MS = 2000;
 
-const SOURCES = `No connection is configured. The CLI needs Redis, either directly or through the lock service.
+const NO_CONNECTION_MESSAGE = `No connection is configured. The CLI needs Redis, either directly or through the lock service.
 Set one of the following in the environment or in a file (--connection):
   UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
   HOLDFAST_URL and HOLDFAST_API_KEY                     the lock service
@@ -44,43 +44,43 @@ Set one of the following in the environment or in a file (--connection):
   UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if the URL starts with https://)`;
 
 /**
- * Connects and runs `work`. Afterward, even if `work` throws, waits for background work such as releasing a lock that
+ * Connects and runs `fn`. Afterward, even if `fn` throws, waits for background work such as releasing a lock that
  * was granted after the wait ended.
  *
  * @param signal - Aborts only the connection attempt.
  * @throws Failure if the connection settings are missing or incomplete, or Redis is unreachable.
  */
-export async function connected<T>(
+export async function withConnection<T>(
   { connection: file, namespace }: ConnectOptions,
-  work: (connection: Connection) => Promise<T>,
+  fn: (connection: Connection) => Promise<T>,
   signal?: AbortSignal,
 ): Promise<T> {
-  const env = { ...environment(file), ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }) };
+  const env = { ...loadEnvironment(file), ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }) };
   useProxy(env);
-  const { keep, settled } = backgroundWork();
+  const { keep, settled } = trackBackgroundWork();
   const { end, ...backend } = await openBackend(env, keep, signal);
   try {
-    return await work({ ...backend, keep });
+    return await fn({ ...backend, keep });
   } finally {
-    await waitAtMost(SETTLE_MS, settled().then(end));
+    await waitAtMost(BACKGROUND_TIMEOUT_MS, settled().then(end));
   }
 }
 
 /**
  * Opens the configured database for diagnostics.
  *
- * @throws Failure in the same cases as {@link connected}, or if only a lock service is configured.
+ * @throws Failure in the same cases as {@link withConnection}, or if only a lock service is configured.
  */
 export async function openDatabase(env: Environment): Promise<Database> {
   useProxy(env);
-  const { rest, redis } = namedDatabase(env);
+  const { rest, redis } = resolveDatabase(env);
   if (rest) return restDatabase(...rest);
   if (redis) return tcpDatabase(redis);
   throw new Failure(
     EXIT.config,
     env.HOLDFAST_URL
       ? "This command needs direct database access, but HOLDFAST_URL points to a lock service. Set UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN to the service's database."
-      : SOURCES,
+      : NO_CONNECTION_MESSAGE,
   );
 }
 
@@ -89,29 +89,29 @@ async function openBackend(
   keep: Connection["keep"],
   signal?: AbortSignal,
 ): Promise<Backend> {
-  const over = (store: Store, end: () => void): Backend => {
+  const createStoreBackend = (store: Store, end: () => void): Backend => {
     const namespace = readNamespace(env);
     const locks = createLocks({ store, namespace, waitUntil: keep });
     const jobs = storeCommands(store, namespace);
     return {
       locks,
       jobs,
-      once: keysInDatabase(jobs),
+      once: databaseOnceKeys(jobs),
       end,
       breakLock: (name, _reason, fences) => forceRelease(locks, name, fences),
     };
   };
-  const service = configured(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
+  const service = withConfigErrors(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
   if (service && env.HOLDFAST_NAMESPACE)
-    throw usage(
+    throw usageError(
       "HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.",
     );
-  if (service) return toService(service.url, service.token, keep);
-  const { rest, redis } = namedDatabase(env);
-  if (rest) return over(restStore({ url: rest[0], token: rest[1] }), () => {});
-  if (!redis) throw new Failure(EXIT.config, SOURCES);
+  if (service) return createServiceBackend(service.url, service.token, keep);
+  const { rest, redis } = resolveDatabase(env);
+  if (rest) return createStoreBackend(restStore({ url: rest[0], token: rest[1] }), () => {});
+  if (!redis) throw new Failure(EXIT.config, NO_CONNECTION_MESSAGE);
   const { store, end } = await tcpStore(redis, signal);
-  return over(store, end);
+  return createStoreBackend(store, end);
 }
 
 /**
@@ -120,21 +120,26 @@ async function openBackend(
  *
  * @throws Failure if only a URL or only a token is set, or if the choice of database is ambiguous.
  */
-export function namedDatabase(env: Environment): { rest?: [string, string]; redis?: string } {
+export function resolveDatabase(env: Environment): { rest?: [string, string]; redis?: string } {
   const redis = env.HOLDFAST_REDIS_URL;
-  const rest = configured(() => (redis ? readPair(env, UPSTASH_VARIABLES) : findDatabase(env)));
+  const rest = withConfigErrors(() => (redis ? readPair(env, UPSTASH_VARIABLES) : findDatabase(env)));
   if (rest && isTcpUrl(rest.url))
-    throw usage(
+    throw usageError(
       `${rest.names.url} must start with https://. For a TCP (redis://) URL, use HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
-  // `environment` doesn't validate `UPSTASH_REDIS_URL` and similar variables, because they may be meant for something
+  // `loadEnvironment` doesn't validate `UPSTASH_REDIS_URL` and similar variables, because they may be meant for something
   // else. Validate them now that Holdfast is using them.
-  return { rest: [checkConnection(rest.names.url, rest.url), checkConnection(rest.names.token, rest.token)] };
+  return {
+    rest: [
+      checkConnectionValue(rest.names.url, rest.url),
+      checkConnectionValue(rest.names.token, rest.token),
+    ],
+  };
 }
 
 /** Gives configuration errors their own exit code. */
-function configured<T>(read: () => T): T {
+function withConfigErrors<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -142,12 +147,12 @@ function configured<T>(read: () => T): T {
   }
 }
 
-function toService(url: string, token: string, keep: Connection["keep"]): Backend {
+function createServiceBackend(url: string, token: string, keep: Connection["keep"]): Backend {
   const client = createClient({ url, token, waitUntil: keep });
   return {
     locks: client,
     jobs: cronCommands(client),
-    once: keysInService(client),
+    once: serviceOnceKeys(client),
     end: () => client.close().catch(() => {}),
     // Only the lock service's history stores reasons.
     breakLock: (name, reason, fences) =>
@@ -157,8 +162,8 @@ function toService(url: string, token: string, keep: Connection["keep"]): Backen
 
 async function forceRelease(locks: Locks, name: string, fences?: readonly number[]): Promise<boolean> {
   if (fences === undefined) return locks.forceRelease(name);
-  const broken = await Promise.all(fences.map((fence) => locks.forceRelease(name, { fence })));
-  return broken.includes(true);
+  const released = await Promise.all(fences.map((fence) => locks.forceRelease(name, { fence })));
+  return released.includes(true);
 }
 
 function withReason(reason: string): typeof globalThis.fetch {

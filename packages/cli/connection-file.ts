@@ -4,12 +4,12 @@ import { EXIT, Failure } from "./failure.ts";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
 
 const NAME = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
-const WORDS = new RegExp(NAME, "gu");
+const ALL_NAMES = new RegExp(NAME, "gu");
 /**
  * Matches the names of later assignments on the same line, such as `B` in `A=1 B=2`. A shell allows this, but dotenv
  * reads `B=2` as part of the value of `A`.
  */
-const LATER_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
+const LATER_ASSIGNMENT_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
 const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
 
 /**
@@ -33,7 +33,7 @@ export function readConnectionFile(file: string): Record<string, string> {
   const variables = parseVariables(text);
   for (const [i, line] of text.split("\n").entries()) {
     const name = findSetting(line);
-    if (name !== undefined && !isUnderstood(line, name, variables))
+    if (name !== undefined && !wasParsed(line, name, variables))
       throw new Failure(
         EXIT.config,
         `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=… on its own line, and close all quotes.`,
@@ -48,10 +48,10 @@ export function readConnectionFile(file: string): Record<string, string> {
  */
 function parseVariables(text: string): Record<string, string> {
   const names = new Map<string, string>();
-  const escaped = text.replace(ASSIGNED_NAMES, (_, start: string, name: string) => {
+  const escaped = text.replace(ASSIGNED_NAMES, (_, prefix: string, name: string) => {
     const placeholder = isDedicatedDatabaseVariable(name) ? encodeURI(name).replaceAll("%", "-") : name;
     names.set(placeholder, name);
-    return start + placeholder;
+    return prefix + placeholder;
   });
   return Object.fromEntries(
     Object.entries(parse(escaped)).map(([name, value]) => [names.get(name) ?? name, value]),
@@ -60,12 +60,12 @@ function parseVariables(text: string): Record<string, string> {
 
 /** The name of the setting that a line appears to assign, if it's one of ours. */
 function findSetting(line: string): string | undefined {
-  const [, start = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
-  const words = [...(value.match(LATER_NAMES) ?? []), ...(start.match(WORDS) ?? [])];
+  const [, prefix = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
+  const candidates = [...(value.match(LATER_ASSIGNMENT_NAMES) ?? []), ...(prefix.match(ALL_NAMES) ?? [])];
   // Also match near misses, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so that they aren't silently
   // ignored.
-  return words
-    .flatMap((word) => [word, ...word.toUpperCase().split(/\W/)])
+  return candidates
+    .flatMap((candidate) => [candidate, ...candidate.toUpperCase().split(/\W/)])
     .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
 }
 
@@ -73,9 +73,9 @@ function findSetting(line: string): string | undefined {
  * Whether the parser read this line's setting. It can miss a setting in two ways: it skips invalid lines, and after an
  * unclosed quote, it treats later lines as part of the quoted value.
  */
-function isUnderstood(line: string, name: string, variables: Record<string, string>): boolean {
-  const alone = parseVariables(line)[name];
-  return alone !== undefined && !/^["'`]/.test(alone) && variables[name] !== undefined;
+function wasParsed(line: string, name: string, variables: Record<string, string>): boolean {
+  const lineValue = parseVariables(line)[name];
+  return lineValue !== undefined && !/^["'`]/.test(lineValue) && variables[name] !== undefined;
 }
 
 /** Reads a UTF-8 or UTF-16 file, with an optional byte-order mark and any line endings. */

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findDatabase } from "@holdfast/sdk/internal";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { namedDatabase } from "./connect.ts";
-import { environment } from "./environment.ts";
+import { resolveDatabase } from "./connect.ts";
+import { loadEnvironment } from "./environment.ts";
 
 const [URL, TOKEN] = ["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN"] as const;
 const url = "https://eu1.upstash.io";
@@ -24,7 +24,7 @@ afterEach(() => vi.unstubAllEnvs());
 async function read(bytes: string | Uint8Array, names: readonly string[] = [URL, TOKEN]) {
   const file = join(folder, "connection.env");
   await writeFile(file, bytes);
-  const env = environment(file);
+  const env = loadEnvironment(file);
   return names.map((name) => env[name]);
 }
 
@@ -40,7 +40,7 @@ describe("database variable names in an env file", () => {
   async function databaseIn(text: string) {
     const file = join(folder, "names.env");
     await writeFile(file, text);
-    return namedDatabase(environment(file)).rest;
+    return resolveDatabase(loadEnvironment(file)).rest;
   }
   const prefixes = [
     "",
@@ -101,7 +101,7 @@ it.each([
 ])("environment variables are stripped of %s", (_what, address, token) => {
   vi.stubEnv(URL, address);
   vi.stubEnv(TOKEN, token);
-  const env = environment(undefined);
+  const env = loadEnvironment(undefined);
   expect([env[URL], env[TOKEN]]).toEqual([url, "s3cret"]);
 });
 
@@ -117,7 +117,7 @@ it.each([
 it("an environment variable is recognized even if its name starts with a byte-order mark", () => {
   vi.stubEnv(`\u{feff}${URL}`, url);
   vi.stubEnv(TOKEN, "s3cret");
-  expect(environment(undefined)[URL]).toBe(url);
+  expect(loadEnvironment(undefined)[URL]).toBe(url);
 });
 
 it.each([

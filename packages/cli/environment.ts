@@ -6,12 +6,12 @@ import { isDatabaseVariable, isDedicatedDatabaseVariable, isHoldfastVariable } f
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The connection settings that only the CLI reads. */
-const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"];
+const CLI_CONNECTION_VARIABLES = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"];
 /**
  * These variables are validated whenever they're set. Other database variables may be meant for something else, so
  * they're validated only if Holdfast uses them.
  */
-const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
+const ALWAYS_VALIDATED = [...CLI_CONNECTION_VARIABLES, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 
 /**
  * Merges the environment with a file's settings. Non-empty environment variables take precedence, as with
@@ -19,11 +19,12 @@ const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARI
  *
  * @throws Failure if the file is unreadable, has an invalid line, or contains no connection.
  */
-export function environment(file: string | undefined): Environment {
-  const set = settings(process.env);
-  if (file === undefined) return set;
-  const env = { ...settings(readConnectionFile(file)), ...set };
-  const isConnection = (name: string) => CLI_CONNECTION.includes(name) || isDedicatedDatabaseVariable(name);
+export function loadEnvironment(file: string | undefined): Environment {
+  const processSettings = readSettings(process.env);
+  if (file === undefined) return processSettings;
+  const env = { ...readSettings(readConnectionFile(file)), ...processSettings };
+  const isConnection = (name: string) =>
+    CLI_CONNECTION_VARIABLES.includes(name) || isDedicatedDatabaseVariable(name);
   if (Object.keys(env).some(isConnection) || findShort(env)) return env;
   throw new Failure(
     EXIT.config,
@@ -31,33 +32,34 @@ export function environment(file: string | undefined): Environment {
   );
 }
 
-function settings(env: Environment): Record<string, string> {
-  return Object.fromEntries(variableNames(env).map((name) => [name, setting(env, name)]));
+function readSettings(env: Environment): Record<string, string> {
+  return Object.fromEntries(variableNames(env).map((name) => [name, readSetting(env, name)]));
 }
 
 /** Normalizes Holdfast settings as the SDK does, and returns other variables unchanged. */
-function setting(env: Environment, name: string): string {
+function readSetting(env: Environment, name: string): string {
   if (!isHoldfastVariable(name) && !isDatabaseVariable(name)) return env[name] ?? "";
   const text = readVariable(env, name);
-  return ALWAYS_VALIDATED.includes(name) ? checkConnection(name, text) : text;
+  return ALWAYS_VALIDATED.includes(name) ? checkConnectionValue(name, text) : text;
 }
 
 /** @throws Failure that identifies the invalid character without revealing the secret value. */
-export function checkConnection(name: string, text: string): string {
-  const url = name.endsWith("_URL");
-  const odd = (url ? /[\s\p{C}\uFFFD]/u : /[^!-~]/u).exec(text)?.[0] ?? /[;,]$/.exec(text)?.[0];
-  if (odd !== undefined)
+export function checkConnectionValue(name: string, text: string): string {
+  const isUrl = name.endsWith("_URL");
+  const invalidCharacter =
+    (isUrl ? /[\s\p{C}\uFFFD]/u : /[^!-~]/u).exec(text)?.[0] ?? /[;,]$/.exec(text)?.[0];
+  if (invalidCharacter !== undefined)
     throw new Failure(
       EXIT.config,
-      `${name} contains ${describeCharacter(odd)}, which is not allowed. Copy the value again.`,
+      `${name} contains ${describeCharacter(invalidCharacter)}, which is not allowed. Copy the value again.`,
     );
-  const [, plain] = /^(http|redis):\/\/[^/]*\.upstash\.io\b/i.exec(text) ?? [];
-  if (url && plain)
+  const [, insecureScheme] = /^(http|redis):\/\/[^/]*\.upstash\.io\b/i.exec(text) ?? [];
+  if (isUrl && insecureScheme)
     throw new Failure(
       EXIT.config,
-      `${name} would send the token unencrypted. Use a URL that starts with ${plain.toLowerCase()}s://.`,
+      `${name} would send the token unencrypted. Use a URL that starts with ${insecureScheme.toLowerCase()}s://.`,
     );
-  return url ? text.replace(/\/+$/, "") : text;
+  return isUrl ? text.replace(/\/+$/, "") : text;
 }
 
 function describeCharacter(character: string): string {

@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import { HoldfastError } from "@holdfast/sdk";
-import { span } from "./output/text.ts";
+import { formatDuration } from "./output/text.ts";
 import { proxyHint } from "./proxy.ts";
 
 /** The CLI's own exit codes, based on sysexits.h and flock(1). The `-E` flag overrides `conflict`. */
@@ -40,11 +40,11 @@ export class Failure extends Error {
   }
 }
 
-export function usage(message: string): Failure {
+export function usageError(message: string): Failure {
   return new Failure(EXIT.usage, message);
 }
 
-const CODES: Partial<Record<string, number>> = {
+const EXIT_CODE_BY_ERROR: Partial<Record<string, number>> = {
   "invalid-argument": EXIT.usage,
   "kind-mismatch": EXIT.usage,
   timeout: EXIT.conflict,
@@ -59,14 +59,14 @@ export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof HoldfastError)
     return new Failure(
-      CODES[error.code] ?? EXIT.internal,
-      asTyped(error.message) + (error.code === "unavailable" ? proxyHint() : ""),
+      EXIT_CODE_BY_ERROR[error.code] ?? EXIT.internal,
+      toCliMessage(error.message) + (error.code === "unavailable" ? proxyHint() : ""),
     );
   return new Failure(EXIT.internal, error instanceof Error ? (error.stack ?? error.message) : String(error));
 }
 
 /** Maps names in SDK error messages to CLI flags and environment variables. */
-const OPTIONS: Readonly<Record<string, string>> = {
+const SDK_TO_CLI_NAMES: Readonly<Record<string, string>> = {
   "restStore: url": "UPSTASH_REDIS_REST_URL",
   "restStore: token": "UPSTASH_REDIS_REST_TOKEN",
   ioredisStore: "HOLDFAST_REDIS_URL",
@@ -87,11 +87,14 @@ const OPTIONS: Readonly<Record<string, string>> = {
   "an occurrence, or a schedule": "--occurrence, or a --schedule",
 };
 
-const NAMES = new RegExp(`\\b(?:${Object.keys(OPTIONS).join("|")})\\b`, "g");
-const RANGE = / a whole number of milliseconds from (\d+) to (\d+)(.*), not \d+/;
+const SDK_NAME_PATTERN = new RegExp(`\\b(?:${Object.keys(SDK_TO_CLI_NAMES).join("|")})\\b`, "g");
+const MS_RANGE_PATTERN = / a whole number of milliseconds from (\d+) to (\d+)(.*), not \d+/;
 
-function asTyped(message: string): string {
+function toCliMessage(message: string): string {
   return message
-    .replace(NAMES, (name) => OPTIONS[name] ?? name)
-    .replace(RANGE, (_, min, max, hint) => ` from ${span(Number(min))} to ${span(Number(max))}${hint}`);
+    .replace(SDK_NAME_PATTERN, (name) => SDK_TO_CLI_NAMES[name] ?? name)
+    .replace(
+      MS_RANGE_PATTERN,
+      (_, min, max, hint) => ` from ${formatDuration(Number(min))} to ${formatDuration(Number(max))}${hint}`,
+    );
 }

@@ -3,14 +3,14 @@ import type { Client } from "@holdfast/sdk/client";
 import {
   clientInternals,
   hasCode,
-  inspection,
   isTaskLock,
   pagePath,
   readPage,
   type ServiceResponse,
+  toInspection,
 } from "@holdfast/sdk/internal";
 import type { LockPageBody } from "@holdfast/service/protocol";
-import { span } from "./output/text.ts";
+import { formatDuration } from "./output/text.ts";
 
 export interface LockList {
   /** Sorted by name. */
@@ -22,17 +22,17 @@ export interface LockList {
 /** Lists locks by scanning the whole database. Hides the locks behind `once` keys and job runs unless they're in use. */
 export async function scanLocks(locks: Locks, prefix: string): Promise<LockList> {
   // A lock can appear on two pages.
-  const found = new Map<string, Inspection>();
+  const locksByName = new Map<string, Inspection>();
   let cursor: string | undefined;
   do {
     const page = await locks.list({ prefix, limit: 1000, ...(cursor !== undefined && { cursor }) });
-    for (const lock of page.locks) found.set(lock.name, lock);
+    for (const lock of page.locks) locksByName.set(lock.name, lock);
     cursor = page.cursor;
   } while (cursor !== undefined);
-  const shown = [...found.values()].filter(
+  const visibleLocks = [...locksByName.values()].filter(
     ({ name, held, waiting }) => held || waiting > 0 || !isTaskLock(name),
   );
-  return { locks: shown.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  return { locks: visibleLocks.sort((a, b) => (a.name < b.name ? -1 : 1)) };
 }
 
 /**
@@ -42,14 +42,14 @@ export async function scanLocks(locks: Locks, prefix: string): Promise<LockList>
 export async function watchLocks(locks: Locks, prefix: string): Promise<LockList> {
   const transport = clientInternals.get(locks as Client)?.transport;
   if (!transport) return scanLocks(locks, prefix);
-  const found: Inspection[] = [];
+  const allLocks: Inspection[] = [];
   let note: string | undefined;
   let cursor = "0";
   try {
     do {
       const path = `${pagePath("v1/locks", { prefix, cursor, limit: 100 })}&sort=name&details=true`;
       const page = await transport.call({ method: "GET", path }, {}, readSortedPage);
-      found.push(...page.locks);
+      allLocks.push(...page.locks);
       note ??= page.note;
       cursor = page.cursor;
     } while (cursor !== "0");
@@ -58,16 +58,16 @@ export async function watchLocks(locks: Locks, prefix: string): Promise<LockList
     if (hasCode(error, "invalid-argument")) return scanLocks(locks, prefix);
     throw error;
   }
-  return { locks: found, note };
+  return { locks: allLocks, note };
 }
 
-function readSortedPage(answer: ServiceResponse): (LockList & { readonly cursor: string }) | undefined {
-  const page = readPage(answer);
+function readSortedPage(response: ServiceResponse): (LockList & { readonly cursor: string }) | undefined {
+  const page = readPage(response);
   if (!page?.inspections) return undefined;
   const locks = page.inspections.flatMap((reply, i) =>
-    reply ? [inspection(page.names[i] ?? "", reply, Date.now())] : [],
+    reply ? [toInspection(page.names[i] ?? "", reply, Date.now())] : [],
   );
-  return { locks, cursor: page.cursor, note: describeGaps(answer.body as LockPageBody) };
+  return { locks, cursor: page.cursor, note: describeGaps(response.body as LockPageBody) };
 }
 
 /** Scans newer than this don't need a staleness note. */
@@ -77,5 +77,5 @@ function describeGaps({ complete, asOf, scannedAt = asOf }: LockPageBody): strin
   const advice = "Run without --watch to list all locks.";
   if (complete === false) return `This list is incomplete. ${advice}`;
   if (asOf - scannedAt < RECENT_MS) return undefined;
-  return `Locks acquired directly with the SDK in the last ${span(asOf - scannedAt)} may be missing. ${advice}`;
+  return `Locks acquired directly with the SDK in the last ${formatDuration(asOf - scannedAt)} may be missing. ${advice}`;
 }

@@ -11,10 +11,10 @@ import {
   type ForgetResult,
   forgetKey,
   hasCode,
-  NOT_FORGOTTEN,
+  NOT_FORGOTTEN_MESSAGES,
   randomToken,
 } from "@holdfast/sdk/internal";
-import { type AllowedNames, mayName } from "@holdfast/service/internal";
+import { type AllowedNames, canAccessName } from "@holdfast/service/internal";
 import { EXIT, Failure } from "./failure.ts";
 
 /** `once` keys, stored alongside the locks. */
@@ -30,21 +30,21 @@ export interface OnceKeys {
    * Whether the API key can read this lock or its `once` key. Call this before reading, because the service records
    * denied reads in its audit log.
    */
-  mayRead(name: string): Promise<boolean>;
+  canRead(name: string): Promise<boolean>;
 }
 
-export function keysInDatabase(commands: CronCommands): OnceKeys {
+export function databaseOnceKeys(commands: CronCommands): OnceKeys {
   return {
     inspect: inspectWith(commands),
-    forget: (key, _reason, fence) => forgetKey(commands, forgetAsk(key, fence), {}),
-    mayRead: async () => true,
+    forget: (key, _reason, fence) => forgetKey(commands, createForgetRequest(key, fence), {}),
+    canRead: async () => true,
   };
 }
 
-export function keysInService(client: Client): OnceKeys {
+export function serviceOnceKeys(client: Client): OnceKeys {
   const { transport } = clientInternals.get(client) as ClientInternals;
-  let allowed: Promise<AllowedNames> | undefined;
-  const readAllowed = () =>
+  let allowedNames: Promise<AllowedNames> | undefined;
+  const fetchAllowedNames = () =>
     transport.call({ method: "GET", path: "v1/me" }, {}, ({ body: { scopes, prefixes, names } }) => {
       if (!Array.isArray(scopes) || !Array.isArray(prefixes)) return undefined;
       return scopes.includes("locks:read") ? ({ prefixes, names } as AllowedNames) : { prefixes: [] };
@@ -54,35 +54,35 @@ export function keysInService(client: Client): OnceKeys {
     forget: (key, reason, fence) =>
       transport
         .call(
-          { path: "v1/once/forget", body: { ...forgetAsk(key, fence), reason } },
+          { path: "v1/once/forget", body: { ...createForgetRequest(key, fence), reason } },
           {},
-          ({ body: { state } }) => (isForgetting(state) ? state : undefined),
+          ({ body: { state } }) => (isForgetResult(state) ? state : undefined),
         )
         .catch(explainMissingRoute),
-    mayRead(name) {
+    canRead(name) {
       // A proxy might not forward `v1/me`. In that case, assume that every name is allowed, and leave it to the service
       // to reject reads.
-      allowed ??= readAllowed().catch((error: unknown) =>
+      allowedNames ??= fetchAllowedNames().catch((error: unknown) =>
         hasCode(error, "unavailable") ? Promise.reject(error) : { prefixes: [""] },
       );
-      return allowed.then((names) => mayName(names, name));
+      return allowedNames.then((names) => canAccessName(names, name));
     },
   };
 }
 
 function inspectWith(commands: CronCommands): OnceKeys["inspect"] {
   return async (keys, options) => {
-    const found = await Promise.all(keys.map((key) => explainKey(commands, key, options)));
-    return found.filter((report) => report !== undefined);
+    const reports = await Promise.all(keys.map((key) => explainKey(commands, key, options)));
+    return reports.filter((report) => report !== undefined);
   };
 }
 
-function forgetAsk(key: string, fence: number | undefined): ForgetAsk {
+function createForgetRequest(key: string, fence: number | undefined): ForgetAsk {
   return { once: key, id: randomToken(systemClock), ...(fence !== undefined && { fence }) };
 }
 
-function isForgetting(state: unknown): state is ForgetResult {
-  return state === "forgotten" || Object.hasOwn(NOT_FORGOTTEN, String(state));
+function isForgetResult(state: unknown): state is ForgetResult {
+  return state === "forgotten" || Object.hasOwn(NOT_FORGOTTEN_MESSAGES, String(state));
 }
 
 function explainMissingRoute(error: unknown): never {

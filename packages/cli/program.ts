@@ -2,7 +2,7 @@ import tab from "@bomb.sh/tab/commander";
 import { Command, CommanderError } from "commander";
 import { Signalled } from "./child/signals.ts";
 import { breakCommand } from "./commands/break.ts";
-import type { Given } from "./commands/common-options.ts";
+import type { CliContext } from "./commands/common-options.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { initCommand } from "./commands/init.ts";
 import { inspectCommand } from "./commands/inspect.ts";
@@ -12,7 +12,7 @@ import { historyCommand, lsCommand } from "./commands/ls-and-history.ts";
 import { removeJobCommand } from "./commands/remove-job.ts";
 import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
-import { EXIT, toFailure, usage } from "./failure.ts";
+import { EXIT, toFailure, usageError } from "./failure.ts";
 import { printMessage } from "./output/text.ts";
 
 const COMMANDS = [
@@ -46,30 +46,31 @@ Durations take a unit, as in 500ms, 30s, 10m, or 1h30m.
 `;
 
 /**
- * @param onSignalled - If a signal ends the CLI, called with that signal.
+ * @param onExitSignal - If a signal ends the CLI, called with that signal.
  * @returns the exit code.
  */
 export async function run(
   argv: readonly string[],
   version: string,
-  onSignalled: (signal: NodeJS.Signals) => void = () => {},
+  onExitSignal: (signal: NodeJS.Signals) => void = () => {},
 ): Promise<number> {
   // Arguments after the first -- are the user's command, not our options. The exception is `complete -- words`, which
   // shells call to get tab completions.
-  const at = argv[0] === "complete" ? -1 : argv.indexOf("--");
-  const [own, command] = at < 0 ? [argv, undefined] : [argv.slice(0, at), argv.slice(at + 1)];
+  const separatorIndex = argv[0] === "complete" ? -1 : argv.indexOf("--");
+  const [cliArgs, command] =
+    separatorIndex < 0 ? [argv, undefined] : [argv.slice(0, separatorIndex), argv.slice(separatorIndex + 1)];
   let exitCode = 0;
   const end = (code: number) => {
     exitCode = code;
   };
   try {
-    await program({ command, end, version }).parseAsync(own, { from: "user" });
+    await createProgram({ command, end, version }).parseAsync(cliArgs, { from: "user" });
     return exitCode;
   } catch (error) {
     // Commander has already printed its message. It also throws after --help and --version, with exit code 0.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT.usage;
     if (error instanceof Signalled) {
-      onSignalled(error.signal);
+      onExitSignal(error.signal);
       return error.exitCode;
     }
     const failure = toFailure(error);
@@ -79,26 +80,28 @@ export async function run(
 }
 
 /** Subcommands that run the command after `--`. */
-const RUNNING = ["lock", "run"];
+const EXEC_SUBCOMMANDS = ["lock", "run"];
 
-function program(given: Given): Command {
+function createProgram(cli: CliContext): Command {
   const root = new Command("holdfast")
     .description("Distributed locks for the terminal, shell scripts, and cron jobs")
-    .version(given.version)
+    .version(cli.version)
     .exitOverride()
     .showHelpAfterError("Try --help.")
     .hook("preAction", (_root, command) => {
-      if (given.command !== undefined && !RUNNING.includes(command.name()))
-        throw usage('Only "lock" and "run" accept a command to execute. Remove -- and everything after it.');
+      if (cli.command !== undefined && !EXEC_SUBCOMMANDS.includes(command.name()))
+        throw usageError(
+          'Only "lock" and "run" accept a command to execute. Remove -- and everything after it.',
+        );
     })
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
     .addHelpText("after", HELP);
-  for (const add of COMMANDS) add(root, given);
+  for (const addCommand of COMMANDS) addCommand(root, cli);
   // If -- is missing, Commander would reject the user's command as unknown arguments. Let them through, so that we can
   // report the missing -- instead.
-  if (given.command === undefined)
+  if (cli.command === undefined)
     for (const command of root.commands)
-      if (RUNNING.includes(command.name())) command.allowExcessArguments().allowUnknownOption();
+      if (EXEC_SUBCOMMANDS.includes(command.name())) command.allowExcessArguments().allowUnknownOption();
   tab(root, { completionCommandName: "completion" });
   return root;
 }

@@ -1,6 +1,6 @@
 import http from "node:http";
 
-const VARIABLES = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"] as const;
+const PROXY_VARIABLES = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"] as const;
 const LOOPBACK = ["localhost", "127.0.0.1", "::1"];
 
 /** Proxy details to append to network errors. Empty if there's no proxy. */
@@ -13,10 +13,10 @@ export function proxyHint(): string {
  * Routes requests through the proxy set in the environment, as curl and npm do. Node's `fetch` ignores that proxy by
  * default. Older Node versions have no API to enable the proxy, so {@link proxyHint} tells the user what to do instead.
  *
- * @param direct - Always bypass the proxy for loopback addresses.
+ * @param bypassLoopback - Always bypass the proxy for loopback addresses.
  */
-export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void {
-  const name = VARIABLES.find((variable) => env[variable]);
+export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = false): void {
+  const name = PROXY_VARIABLES.find((variable) => env[variable]);
   if (name === undefined) return;
   const { setGlobalProxyFromEnv } = http as Partial<typeof http>;
   if (!setGlobalProxyFromEnv) {
@@ -28,14 +28,14 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );
   // A remote proxy can't reach our loopback addresses, so requests to them bypass it. They bypass a local proxy only if
-  // `direct` is set.
-  const bypassed =
-    direct || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
+  // `bypassLoopback` is set.
+  const bypassedHosts =
+    bypassLoopback || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
   try {
     setGlobalProxyFromEnv({
       ...(httpsProxy && { https_proxy: httpsProxy }),
       ...(httpProxy && { http_proxy: httpProxy }),
-      no_proxy: [env.no_proxy || env.NO_PROXY, ...bypassed].filter(Boolean).join(","),
+      no_proxy: [env.no_proxy || env.NO_PROXY, ...bypassedHosts].filter(Boolean).join(","),
     });
     hint = ` Requests go through the proxy set in ${name}.`;
   } catch {

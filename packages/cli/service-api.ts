@@ -1,4 +1,4 @@
-import { environment } from "./environment.ts";
+import { loadEnvironment } from "./environment.ts";
 import { EXIT, Failure } from "./failure.ts";
 import { proxyHint, useProxy } from "./proxy.ts";
 
@@ -21,7 +21,7 @@ const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
  * @throws Failure if the service URL or API key isn't set.
  */
 export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
-  const env = environment(connection);
+  const env = loadEnvironment(connection);
   const base = checkUrl(url ?? env.HOLDFAST_URL);
   if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator key.");
   if (tenant !== undefined && !/^[a-z0-9-]+$/.test(tenant))
@@ -44,13 +44,13 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
     const { status, text } = await fetch(new URL(path, base), request)
       .then(async (response) => ({ status: response.status, text: await response.text() }))
       .catch((error: Error) => {
-        throw unreachable(error, method);
+        throw unreachableError(error, method);
       });
-    const answer = parseJson(text);
-    if (status === 204 || (status < 300 && answer !== undefined)) return answer;
+    const json = parseJson(text);
+    if (status === 204 || (status < 300 && json !== undefined)) return json;
     throw new Failure(
       chooseExitCode(status),
-      `${status}: ${answer?.detail ?? "the response is not from a lock service"}`,
+      `${status}: ${json?.detail ?? "the response is not from a lock service"}`,
     );
   };
 }
@@ -66,7 +66,7 @@ function checkUrl(text: string | undefined): URL {
   return url;
 }
 
-function unreachable({ message, cause }: Error, method: string): Failure {
+function unreachableError({ message, cause }: Error, method: string): Failure {
   const reason = cause instanceof Error && cause.message !== "" ? cause.message : message;
   const advice = method === "GET" ? "" : " The request may have succeeded. Check with holdfast keys list.";
   return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${advice}${proxyHint()}`);

@@ -6,19 +6,21 @@ import { findDatabase, findShort } from "@holdfast/sdk/internal";
  * Builds a sample environment that sets both `<prefix>_URL` and `<prefix>_TOKEN`, using the prefix of `name`. Returns
  * an empty object if `name` doesn't end in `_URL` or `_TOKEN`.
  */
-function samplePair(name: string): object {
-  const stem = /^(.*_)(?:URL|TOKEN)$/s.exec(name)?.[1];
-  return stem === undefined ? {} : { [`${stem}URL`]: "https://sample.invalid", [`${stem}TOKEN`]: "sample" };
+function sampleEnvironment(name: string): object {
+  const prefix = /^(.*_)(?:URL|TOKEN)$/s.exec(name)?.[1];
+  return prefix === undefined
+    ? {}
+    : { [`${prefix}URL`]: "https://sample.invalid", [`${prefix}TOKEN`]: "sample" };
 }
 
 /** Whether the SDK can read a database's URL or token from this variable. */
 export function isDatabaseVariable(name: string): boolean {
-  return findDatabase(samplePair(name)) !== undefined;
+  return findDatabase(sampleEnvironment(name)) !== undefined;
 }
 
 /** Like {@link isDatabaseVariable}, but returns false for names that apps also use for their own TCP connections. */
 export function isDedicatedDatabaseVariable(name: string): boolean {
-  return isDatabaseVariable(name) && findShort(samplePair(name)) === undefined;
+  return isDatabaseVariable(name) && findShort(sampleEnvironment(name)) === undefined;
 }
 
 export function isHoldfastVariable(name: string): boolean {

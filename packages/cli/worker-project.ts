@@ -1,13 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { usage } from "./failure.ts";
+import { usageError } from "./failure.ts";
 
-type Section = Record<string, string> | undefined;
+type ManifestSection = Record<string, string> | undefined;
 interface Manifest {
-  readonly scripts?: Section;
-  readonly dependencies?: Section;
-  readonly devDependencies?: Section;
+  readonly scripts?: ManifestSection;
+  readonly dependencies?: ManifestSection;
+  readonly devDependencies?: ManifestSection;
 }
 
 /**
@@ -20,28 +20,28 @@ export function planWorkerProject(folder: string): Map<string, string> {
   const read = (path: string) =>
     existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : undefined;
   const manifest = parseManifest(read("package.json"));
-  const wanted = wantedManifest();
+  const required = requiredManifest();
   const nameSetting = `"name": "${workerName(folder)}"`;
   const files = new Map([
     ["wrangler.jsonc", readTemplate("wrangler.jsonc").replace(/"name": "[^"]*"/, nameSetting)],
     ...["src/index.ts", "dev.mjs", ".dev.vars.example"].map((path) => [path, readTemplate(path)] as const),
   ]);
 
-  const inTheWay = [
+  const conflicts = [
     ...[...files].filter(([path, text]) => (read(path) ?? text) !== text).map(([path]) => path),
     ...["wrangler.toml", "wrangler.json"].filter((path) => read(path) !== undefined),
-    ...Object.entries(wanted.scripts ?? {})
+    ...Object.entries(required.scripts ?? {})
       .filter(([name, script]) => (manifest.scripts?.[name] ?? script) !== script)
       .map(([name]) => `"${name}" script in package.json`),
   ];
-  if (inTheWay.length > 0)
-    throw usage(
-      `Nothing was written because this directory already has its own ${inTheWay.join(", ")}. Use an empty directory.`,
+  if (conflicts.length > 0)
+    throw usageError(
+      `Nothing was written because this directory already has its own ${conflicts.join(", ")}. Use an empty directory.`,
     );
 
-  files.set("package.json", `${JSON.stringify(addToManifest(manifest, wanted), undefined, 2)}\n`);
+  files.set("package.json", `${JSON.stringify(addToManifest(manifest, required), undefined, 2)}\n`);
   files.set(".gitignore", addLines(read(".gitignore") ?? "", readTemplate(".gitignore", "__dot__gitignore")));
-  files.set(".dev.vars", read(".dev.vars") ?? localSettings());
+  files.set(".dev.vars", read(".dev.vars") ?? createDevVars());
   return new Map([...files].filter(([path, text]) => read(path) !== text));
 }
 
@@ -49,13 +49,13 @@ export function planWorkerProject(folder: string): Map<string, string> {
  * Reads the installed package's copy of an `apps/worker` file. When the CLI runs from source, reads the original file
  * instead.
  *
- * @param packed - The file's name in the package.
+ * @param packagedName - The file's name in the package.
  */
-function readTemplate(path: string, packed = path): string {
-  const places = [`./template/${packed}`, `../../apps/worker/${path}`];
-  const files = places.map((place) => new URL(place, import.meta.url));
+function readTemplate(path: string, packagedName = path): string {
+  const candidatePaths = [`./template/${packagedName}`, `../../apps/worker/${path}`];
+  const files = candidatePaths.map((relativePath) => new URL(relativePath, import.meta.url));
   const file = files.find((candidate) => existsSync(candidate));
-  if (!file) throw new Error(`The holdfast package is missing template/${packed}. Reinstall it.`);
+  if (!file) throw new Error(`The holdfast package is missing template/${packagedName}. Reinstall it.`);
   return readFileSync(file, "utf8");
 }
 
@@ -63,7 +63,7 @@ function readTemplate(path: string, packed = path): string {
  * Returns what the user's package.json needs. The Worker's own scripts aren't copied, because they work only in this
  * repository.
  */
-function wantedManifest(): Manifest {
+function requiredManifest(): Manifest {
   const { dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
   const { holdfast: _, ...libraries } = dependencies;
   return {
@@ -82,30 +82,30 @@ function parseManifest(text = "{}"): Manifest {
   try {
     manifest = JSON.parse(text.replace(/^\uFEFF/, ""));
   } catch {
-    throw usage("package.json in this directory is not valid JSON.");
+    throw usageError("package.json in this directory is not valid JSON.");
   }
   if (!manifest?.dependencies?.holdfast && !manifest?.devDependencies?.holdfast)
-    throw usage("Install the holdfast package in this directory first. The Worker imports it.");
+    throw usageError("Install the holdfast package in this directory first. The Worker imports it.");
   return manifest;
 }
 
 /** Preserves the user's dependency versions. */
-function addToManifest(manifest: Manifest, wanted: Manifest): object {
-  const chosen = { ...manifest.dependencies, ...manifest.devDependencies };
-  const added = (section: Section) =>
-    Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !chosen[name]));
+function addToManifest(manifest: Manifest, required: Manifest): object {
+  const existingDependencies = { ...manifest.dependencies, ...manifest.devDependencies };
+  const missingDependencies = (section: ManifestSection) =>
+    Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !existingDependencies[name]));
   return {
     private: true,
     ...manifest,
-    scripts: { ...manifest.scripts, ...wanted.scripts },
-    dependencies: { ...manifest.dependencies, ...added(wanted.dependencies) },
-    devDependencies: { ...manifest.devDependencies, ...added(wanted.devDependencies) },
+    scripts: { ...manifest.scripts, ...required.scripts },
+    dependencies: { ...manifest.dependencies, ...missingDependencies(required.dependencies) },
+    devDependencies: { ...manifest.devDependencies, ...missingDependencies(required.devDependencies) },
   };
 }
 
 function addLines(text: string, lines: string): string {
-  const present = text.split(/\r?\n/);
-  const missing = lines.split("\n").filter((line) => line !== "" && !present.includes(line));
+  const existingLines = text.split(/\r?\n/);
+  const missing = lines.split("\n").filter((line) => line !== "" && !existingLines.includes(line));
   if (missing.length === 0) return text;
   return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${missing.join("\n")}\n`;
 }
@@ -118,7 +118,7 @@ function workerName(folder: string): string {
   return name.slice(0, 63).replaceAll(/^-|-$/g, "") || "locks";
 }
 
-function localSettings(): string {
+function createDevVars(): string {
   const key = `HOLDFAST_API_KEY=${randomBytes(24).toString("base64url")}`;
   return `${readTemplate(".dev.vars.example").replace(/^HOLDFAST_API_KEY=$/m, key)}
 # For the command line: holdfast keys list --connection .dev.vars

@@ -14,7 +14,7 @@ export { mutex, randomToken } from "./core/commands/target.ts";
 export { hash, sameDigest, sha1, sha256 } from "./core/digest.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
 export { notify } from "./core/events.ts";
-export { inspection, SHOWN } from "./core/kinds/inspection.ts";
+export { INSPECT_LIMIT, toInspection } from "./core/kinds/inspection.ts";
 export { createCleanUp } from "./core/lease/cleanup.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/limits.ts";
@@ -42,15 +42,15 @@ export { withTimeLimit } from "./core/store/time-limit.ts";
 export { checkKnown } from "./core/validate.ts";
 export { findNewFailures, jobExists, mayHaveMissedFailures } from "./cron/commands/job-list.ts";
 export { createJobOverview } from "./cron/commands/job-overview.ts";
-export type { Origin } from "./cron/job/delivery-origin.ts";
-export { deliver } from "./cron/job/handle-delivery.ts";
-export { occurrenceByHand } from "./cron/schedule/occurrence.ts";
+export type { DeliveryOrigin } from "./cron/job/delivery-origin.ts";
+export { handleDelivery } from "./cron/job/handle-delivery.ts";
+export { manualOccurrence } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/due.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-key.ts";
-export { takeBody } from "./http/hono/buffer-body.ts";
+export { bufferBody } from "./http/hono/buffer-body.ts";
 export { matchedEntries } from "./http/hono/tracking/router.ts";
 export { possibleOnceKeys } from "./http/request-key.ts";
-export { mayBeRequestKey, outlineOf } from "./http/response-summary.ts";
+export { mayBeRequestKey, summarizeResponse } from "./http/response-summary.ts";
 export { replay, type StoredResponse } from "./http/stored-response.ts";
 export {
   canBeKey,
@@ -58,7 +58,7 @@ export {
   type ForgetResult,
   forgetKey,
   keyOfLock,
-  NOT_FORGOTTEN,
+  NOT_FORGOTTEN_MESSAGES,
 } from "./once/admin.ts";
 export { failuresKey, isTaskLock } from "./runs/commands/keys.ts";
 export type { FoundJob } from "./runs/commands/replies.ts";

@@ -1,13 +1,13 @@
 import { parseSync, Visitor } from "rolldown/utils";
 
 export function findImports(file: string, code: string): string[] {
-  const found: string[] = [];
+  const specifiers: string[] = [];
   const add = ({
     source,
   }: {
     readonly source: { readonly type: string; readonly value?: unknown } | null;
   }) => {
-    if (typeof source?.value === "string") found.push(source.value);
+    if (typeof source?.value === "string") specifiers.push(source.value);
   };
   new Visitor({
     ImportDeclaration: add,
@@ -16,5 +16,5 @@ export function findImports(file: string, code: string): string[] {
     ImportExpression: add,
     TSImportType: add,
   }).visit(parseSync(file, code).program);
-  return found;
+  return specifiers;
 }

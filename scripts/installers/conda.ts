@@ -21,10 +21,14 @@ export function installFromConda(server: string, home: string): string {
     if (installer === undefined)
       throw new Error("micromamba was not found, so the server can't be installed from conda-forge");
     rmSync(folder, { recursive: true, force: true });
-    const create = ["create", "--yes", "--quiet", "--prefix", folder, "--override-channels"];
-    const { status, stdout, stderr } = spawnSync(installer, [...create, "--channel", "conda-forge", server], {
-      encoding: "utf8",
-    });
+    const createArgs = ["create", "--yes", "--quiet", "--prefix", folder, "--override-channels"];
+    const { status, stdout, stderr } = spawnSync(
+      installer,
+      [...createArgs, "--channel", "conda-forge", server],
+      {
+        encoding: "utf8",
+      },
+    );
     if (status !== 0) throw new Error(`${installer} failed to install ${server}: ${stderr || stdout}`);
   }
   return join(folder, "bin");

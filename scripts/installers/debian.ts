@@ -36,20 +36,20 @@ export function unpackFromDebian(home: string): string {
  * update them.
  */
 function unpackPackages(names: readonly string[], folder: string): void {
-  const work = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
-  const [lists, archives] = [join(work, "lists"), join(work, "archives")];
-  const settings = [`Dir::State::Lists=${lists}`, `Dir::Cache=${work}`, "Debug::NoLocking=true"];
-  const apt = ["-qq", ...settings.flatMap((setting) => ["-o", setting])];
+  const tempDir = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
+  const [lists, archives] = [join(tempDir, "lists"), join(tempDir, "archives")];
+  const settings = [`Dir::State::Lists=${lists}`, `Dir::Cache=${tempDir}`, "Debug::NoLocking=true"];
+  const aptArgs = ["-qq", ...settings.flatMap((setting) => ["-o", setting])];
   try {
     for (const parent of [lists, archives]) mkdirSync(join(parent, "partial"), { recursive: true });
     // Don't retry, so an unreachable, unrelated repository doesn't cause delays.
-    runOrThrow("apt-get", [...apt, "-o", "Acquire::Retries=0", "update"]);
-    const onlyDownload = ["--download-only", "--reinstall", "--no-install-recommends"];
-    runOrThrow("apt-get", [...apt, "install", "--yes", ...onlyDownload, ...names]);
+    runOrThrow("apt-get", [...aptArgs, "-o", "Acquire::Retries=0", "update"]);
+    const downloadOnlyFlags = ["--download-only", "--reinstall", "--no-install-recommends"];
+    runOrThrow("apt-get", [...aptArgs, "install", "--yes", ...downloadOnlyFlags, ...names]);
     for (const file of readdirSync(archives).filter((name) => name.endsWith(".deb")))
       runOrThrow("dpkg-deb", ["--extract", join(archives, file), folder]);
   } finally {
-    rmSync(work, { recursive: true, force: true });
+    rmSync(tempDir, { recursive: true, force: true });
   }
 }
 

@@ -4,10 +4,10 @@ import { fileURLToPath } from "node:url";
 import { installFromConda } from "./conda.ts";
 import { unpackFromDebian } from "./debian.ts";
 
-const MODULES = fileURLToPath(new URL("../../node_modules", import.meta.url));
+const NODE_MODULES = fileURLToPath(new URL("../../node_modules", import.meta.url));
 
-export function serversHome(modules: string = MODULES): string {
-  return join(modules, ".servers");
+export function serverInstallDir(nodeModules: string = NODE_MODULES): string {
+  return join(nodeModules, ".servers");
 }
 
 /**
@@ -15,12 +15,12 @@ export function serversHome(modules: string = MODULES): string {
  *
  * @throws Error explaining why both sources failed.
  */
-export function bringRedisServer(modules: string = MODULES): void {
-  const programs = installFromFirstSource(serversHome(modules));
-  const link = join(modules, ".bin/redis-server");
-  mkdirSync(join(modules, ".bin"), { recursive: true });
+export function installRedisServer(nodeModules: string = NODE_MODULES): void {
+  const binDir = installFromFirstSource(serverInstallDir(nodeModules));
+  const link = join(nodeModules, ".bin/redis-server");
+  mkdirSync(join(nodeModules, ".bin"), { recursive: true });
   rmSync(link, { force: true });
-  symlinkSync(join(programs, "redis-server"), link);
+  symlinkSync(join(binDir, "redis-server"), link);
 }
 
 function installFromFirstSource(home: string): string {

@@ -28,23 +28,23 @@ export function expandForms(lua: string): string {
   const names: string[] = [];
   // Iterate backward so earlier offsets stay valid.
   for (const node of luaparse.parse(lua, { luaVersion: "5.1", ranges: true }).body.toReversed()) {
-    const [name, form] = formOf(node) ?? [];
+    const [name, form] = parseForm(node) ?? [];
     if (!name || !form) continue;
     const [start] = rangeOf(node);
     expanded = `${expanded.slice(0, start)}${decoder(name, form)} ${encoder(name, form)} ${expanded.slice(start)}`;
     names.push(name);
   }
-  return expanded.replace(/\bForm\.(decode|encode)\((\w+),/g, (call, verb, name) =>
-    names.includes(name) ? `${verb}_${name}(` : call,
+  return expanded.replace(/\bForm\.(decode|encode)\((\w+),/g, (call, operation, name) =>
+    names.includes(name) ? `${operation}_${name}(` : call,
   );
 }
 
-function decoder(form: string, { separator, fields }: Form): string {
+function decoder(formName: string, { separator, fields }: Form): string {
   const pattern = `^${`([^${separator}]*)${separator}`.repeat(fields.length - 1)}(.*)`;
   const names = fields.map(({ name }) => name);
   const numbers = fields.filter(({ isNumber }) => isNumber).map(({ name }) => name);
   return [
-    `local function decode_${form}(_text)`,
+    `local function decode_${formName}(_text)`,
     `local ${names} = string.match(_text, '${pattern}')`,
     `if not ${names[0]} then return nil end`,
     ...numbers.map((name) => `${name} = tonumber(${name}) if not ${name} then return nil end`),
@@ -52,15 +52,15 @@ function decoder(form: string, { separator, fields }: Form): string {
   ].join(" ");
 }
 
-function encoder(form: string, { separator, fields }: Form): string {
-  const texts = fields.map(({ name, isNumber }) =>
+function encoder(formName: string, { separator, fields }: Form): string {
+  const expressions = fields.map(({ name, isNumber }) =>
     isNumber ? `Form.digits(values.${name})` : `values.${name}`,
   );
-  return `local function encode_${form}(values) return ${texts.join(` .. '${separator}' .. `)} end`;
+  return `local function encode_${formName}(values) return ${expressions.join(` .. '${separator}' .. `)} end`;
 }
 
 /** Reads `local NAME = { separator = ' ', fields = { { 'name', tonumber }, … } }`. */
-function formOf(node: Statement): [name: string, form: Form] | undefined {
+function parseForm(node: Statement): [name: string, form: Form] | undefined {
   if (node.type !== "LocalStatement") return undefined;
   const [separatorNode, fieldsNode] = valuesOf(node.init[0]);
   const separator = textOf(separatorNode);

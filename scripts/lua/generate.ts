@@ -10,27 +10,27 @@ import { FOLDERS, listScripts, type ReadFile, readFile, SDK } from "./sources.ts
 const HEADER = "// Generated from ../lua/**/*.lua before each build and test run. Do not edit.\n";
 
 /** `writeScripts` sets this variable, and Vitest's workers inherit it. */
-const IS_LINKED = "VITEST_LUA_IS_LINKED";
+const LINKED_ENV_VAR = "VITEST_LUA_IS_LINKED";
 
 /**
  * Generated code that throws if Vitest runs without linking the Lua first, because the tests would use stale scripts.
  * That happens when Vitest starts in a folder with no Vitest config. The code is marked pure so that bundlers drop it.
  * `pnpm check:edge` fails if they don't.
  */
-const REFUSE_STALE_LUA = `
+const STALE_LUA_GUARD = `
 /* @__PURE__ */ (() => {
   const { env } = import.meta as { env?: Record<string, unknown> };
-  if (env?.VITEST && !env.${IS_LINKED})
+  if (env?.VITEST && !env.${LINKED_ENV_VAR})
     throw new Error("Vitest was started without vitest.config.ts, so the Lua scripts may be out of date. Start it in the root of the repository or of a package.");
 })();
 `;
 
 /** Names the replica acknowledgment rule, defined in `commands/replica-ack-rules.ts` in `core` or `runs`. */
-const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
+const ACKNOWLEDGED_DIRECTIVE = /^--@acknowledged (\w+)$/m;
 /** Marks a script that uses keys that aren't in KEYS. */
-const PLAIN = /^--@plain$/m;
+const PLAIN_DIRECTIVE = /^--@plain$/m;
 
-interface Linked {
+interface LinkedScript {
   readonly path: string;
   readonly lua: string;
   readonly pieces: readonly Piece[];
@@ -43,7 +43,7 @@ export function writeScripts(): string[] {
   const files = generate();
   for (const [path, text] of files)
     if (!existsSync(new URL(path, SDK)) || readFile(path) !== text) writeFileSync(new URL(path, SDK), text);
-  process.env[IS_LINKED] = "true";
+  process.env[LINKED_ENV_VAR] = "true";
   return [...files.keys()].map((path) => fileURLToPath(new URL(path, SDK)));
 }
 
@@ -60,8 +60,8 @@ export function generate(read: ReadFile = readFile): Map<string, string> {
 
   const files = new Map<string, string>();
   for (const [prefix, folder] of Object.entries(FOLDERS)) {
-    const own = scripts.filter(({ path }) => path.startsWith(folder));
-    files.set(`${folder}commands/scripts.generated.ts`, scriptsFile(folder, own));
+    const folderScripts = scripts.filter(({ path }) => path.startsWith(folder));
+    files.set(`${folder}commands/scripts.generated.ts`, scriptsFile(folder, folderScripts));
     const constants = [...sharedPieces(prefix, scripts)].map(
       ([name, text]) => `export const ${name}: string = ${JSON.stringify(text)};\n`,
     );
@@ -72,17 +72,17 @@ export function generate(read: ReadFile = readFile): Map<string, string> {
 }
 
 /** The Lua source that these scripts use from a folder's modules, by piece name. */
-function sharedPieces(prefix: string, scripts: readonly Linked[]): Map<string, string> {
+function sharedPieces(prefix: string, scripts: readonly LinkedScript[]): Map<string, string> {
   const pieces = scripts.flatMap((script) => script.pieces).filter((piece) => piece.prefix === prefix);
   return new Map(pieces.map(({ name = "", text }) => [name, text]));
 }
 
-function scriptsFile(folder: string, scripts: readonly Linked[]): string {
+function scriptsFile(folder: string, scripts: readonly LinkedScript[]): string {
   const importLine = (names: readonly string[], path: string) => {
     const from = posix.relative(`${folder}commands`, path).replace(/^(?!\.)/, "./");
     return names.length === 0 ? "" : `import { ${names.join(", ")} } from "${from}";\n`;
   };
-  const rules = new Set(scripts.flatMap(({ lua }) => ACKNOWLEDGED.exec(lua)?.[1] ?? []));
+  const rules = new Set(scripts.flatMap(({ lua }) => ACKNOWLEDGED_DIRECTIVE.exec(lua)?.[1] ?? []));
   return [
     HEADER,
     importLine(["type Script", "script"], "core/store/store.ts"),
@@ -90,21 +90,21 @@ function scriptsFile(folder: string, scripts: readonly Linked[]): string {
       [...rules].sort(),
       `${folder === FOLDERS.locks ? folder : FOLDERS.runs}commands/replica-ack-rules.ts`,
     ),
-    ...Object.entries(FOLDERS).map(([prefix, other]) =>
-      importLine([...sharedPieces(prefix, scripts).keys()], `${other}commands/modules.generated.ts`),
+    ...Object.entries(FOLDERS).map(([prefix, otherFolder]) =>
+      importLine([...sharedPieces(prefix, scripts).keys()], `${otherFolder}commands/modules.generated.ts`),
     ),
-    REFUSE_STALE_LUA,
+    STALE_LUA_GUARD,
     ...scripts.map(scriptConstant),
   ].join("");
 }
 
-function scriptConstant({ path, lua, pieces }: Linked): string {
+function scriptConstant({ path, lua, pieces }: LinkedScript): string {
   const name = posix.basename(path, ".lua");
   const source = pieces.map(({ text }) => text).join("");
   const values = [name, sha1(source), sha1(KEY_LOCKING + source)].map((text) => JSON.stringify(text));
   values.push(`() => ${pieces.map((piece) => piece.name ?? JSON.stringify(piece.text)).join(" + ")}`);
-  const rule = ACKNOWLEDGED.exec(lua)?.[1];
-  if (PLAIN.test(lua)) values.push("{ plain: true }");
+  const rule = ACKNOWLEDGED_DIRECTIVE.exec(lua)?.[1];
+  if (PLAIN_DIRECTIVE.test(lua)) values.push("{ plain: true }");
   else if (rule) values.push(`{ acknowledged: ${rule} }`);
   return `\nexport const ${camelCase(name)}Script: Script = /* @__PURE__ */ script(${values.join(", ")});\n`;
 }

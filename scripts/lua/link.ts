@@ -1,5 +1,5 @@
 import { type Reference, shortName } from "./names.ts";
-import { parse, type Statement, type Word } from "./parse.ts";
+import { type LuaToken, parse, type Statement } from "./parse.ts";
 import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
 
 // Redis has no `require`, and it redefines a script's functions on every run. The linker therefore includes only the
@@ -10,7 +10,7 @@ import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "
 // A module's other top-level names become fields of one table, because Lua allows only 200 locals. A field has the same
 // name in every script, so the scripts in a bundle can share one copy of each definition.
 
-const TABLE = "_";
+const SHARED_TABLE = "_";
 
 export interface Origin {
   readonly path: string;
@@ -27,14 +27,14 @@ export interface Part {
 }
 
 /** Optimization: Lua doubles a table as it fills, which is slow. Nine nil fields preallocate 16 slots. */
-const OPENING: Part = { text: `local ${TABLE}={${"a=nil,".repeat(9)}}\n`, origins: [] };
+const PREAMBLE: Part = { text: `local ${SHARED_TABLE}={${"a=nil,".repeat(9)}}\n`, origins: [] };
 
 const keyOf = ({ module, name = "", isMember }: Reference) => `${module}${isMember ? "." : ":"}${name}`;
 
 export function createLinker(read: ReadFile): (script: string) => Part[] {
   const definitions = readModules(read);
   const statementsOf = (script: string) => parse(script, read(script)).statements;
-  const inPlace = valuesInPlace(
+  const inlinedValues = findInlinedValues(
     definitions,
     Object.values(FOLDERS).flatMap(listScripts).flatMap(statementsOf),
   );
@@ -43,7 +43,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     for (const name of definition.defines) {
       if (fields.has(keyOf(name)))
         throw new Error(`packages/sdk/${definition.path} defines ${name.name} twice.`);
-      fields.set(keyOf(name), { text: `${TABLE}.${shortName(fields.size)}`, definition });
+      fields.set(keyOf(name), { text: `${SHARED_TABLE}.${shortName(fields.size)}`, definition });
     }
 
   function resolve(reference: Reference, { path, line }: Origin) {
@@ -58,64 +58,71 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     throw new Error(`packages/sdk/${path}:${line}: the module ${reference.module} ${problem}.`);
   }
 
-  function expand(word: Word): Word[] {
-    const value = typeof word.text === "string" ? undefined : inPlace.get(keyOf(word.text));
-    if (!value) return [word];
+  function expand(token: LuaToken): LuaToken[] {
+    const value = typeof token.text === "string" ? undefined : inlinedValues.get(keyOf(token.text));
+    if (!value) return [token];
     // If the inlined value starts a call statement, assign the result to a dummy local. Otherwise Lua would parse the
     // leading "(" as part of the previous statement.
-    const opening = word.beginsCall ? `local ${TABLE}${TABLE}=(` : "(";
-    if (value.kind === "constant") return [{ ...word, text: `${opening}${value.words[0]?.text})` }];
-    return [{ ...word, text: opening }, ...value.words.flatMap(expand), { ...word, text: ")" }];
+    const opening = token.beginsCall ? `local ${SHARED_TABLE}${SHARED_TABLE}=(` : "(";
+    if (value.kind === "constant") return [{ ...token, text: `${opening}${value.tokens[0]?.text})` }];
+    return [{ ...token, text: opening }, ...value.tokens.flatMap(expand), { ...token, text: ")" }];
   }
 
-  const compiled = new Map<Statement, { readonly part: Part; readonly needs: readonly Statement[] }>();
+  const compiled = new Map<Statement, { readonly part: Part; readonly dependencies: readonly Statement[] }>();
   function compile(statement: Statement) {
-    const known = compiled.get(statement);
-    if (known) return known;
-    const needs: Statement[] = [];
+    const cached = compiled.get(statement);
+    if (cached) return cached;
+    const dependencies: Statement[] = [];
     const lines: (Origin & { text: string })[] = [];
-    for (const word of statement.words.flatMap(expand)) {
-      const { text, path, line } = word;
-      const field = typeof text === "string" ? { text } : resolve(text, word);
-      if ("definition" in field) needs.push(field.definition);
+    for (const token of statement.tokens.flatMap(expand)) {
+      const { text, path, line } = token;
+      const field = typeof text === "string" ? { text } : resolve(text, token);
+      if ("definition" in field) dependencies.push(field.definition);
       const last = lines.at(-1);
       if (last?.path === path && last.line === line) last.text = append(last.text, field.text);
       else lines.push({ path, line, text: field.text });
     }
     const text = lines.map((line) => `${line.text}\n`).join("");
-    const made = { part: { text, origins: lines, defines: statement.defines[0] }, needs };
-    compiled.set(statement, made);
-    return made;
+    const result = { part: { text, origins: lines, defines: statement.defines[0] }, dependencies };
+    compiled.set(statement, result);
+    return result;
   }
 
   return (script) => {
     const parts: Part[] = [];
     const defined = new Set<Statement>();
     for (const statement of statementsOf(script)) {
-      const { part, needs } = compile(statement);
-      const missing = new Set(needs.filter((need) => !defined.has(need)));
+      const { part, dependencies } = compile(statement);
+      const missing = new Set(dependencies.filter((dependency) => !defined.has(dependency)));
       // Iterating a Set also visits items added during the loop.
       for (const definition of missing) {
         defined.add(definition);
-        for (const need of compile(definition).needs) if (!defined.has(need)) missing.add(need);
+        for (const dependency of compile(definition).dependencies)
+          if (!defined.has(dependency)) missing.add(dependency);
       }
-      parts.push(...definitions.filter((one) => missing.has(one)).map((one) => compile(one).part), part);
+      parts.push(
+        ...definitions
+          .filter((candidate) => missing.has(candidate))
+          .map((candidate) => compile(candidate).part),
+        part,
+      );
     }
-    return defined.size === 0 ? parts : [OPENING, ...parts.filter(({ text }) => text !== "")];
+    return defined.size === 0 ? parts : [PREAMBLE, ...parts.filter(({ text }) => text !== "")];
   };
 }
 
-function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly Statement[]) {
-  const mentions = new Map<string, number>();
-  for (const { text } of [...definitions, ...ofScripts].flatMap(({ words }) => words))
-    if (typeof text !== "string") mentions.set(keyOf(text), (mentions.get(keyOf(text)) ?? 0) + 1);
+function findInlinedValues(definitions: readonly Statement[], scriptStatements: readonly Statement[]) {
+  const referenceCounts = new Map<string, number>();
+  for (const { text } of [...definitions, ...scriptStatements].flatMap(({ tokens }) => tokens))
+    if (typeof text !== "string")
+      referenceCounts.set(keyOf(text), (referenceCounts.get(keyOf(text)) ?? 0) + 1);
   const values = new Map<string, NonNullable<Statement["value"]>>();
   for (const { defines, value } of definitions) {
     if (!value || !defines[0]) continue;
     const key = keyOf(defines[0]);
     // Inline every constant, and any function that's used only once. Such a function has two mentions: its definition
     // and that use.
-    if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
+    if (value.kind === "constant" || referenceCounts.get(key) === 2) values.set(key, value);
   }
   return values;
 }
@@ -129,19 +136,19 @@ function readModules(read: ReadFile): Statement[] {
       throw new Error(`Circular require between Lua modules: ${[...requiredVia, module].join(" -> ")}`);
     const path = pathOfModule(module);
     const { required, statements } = parse(path, read(path), module);
-    for (const other of required) add(other, [...requiredVia, module]);
+    for (const requiredModule of required) add(requiredModule, [...requiredVia, module]);
     modules.set(module, statements);
   }
   for (const module of listModules()) add(module, []);
   return [...modules.values()].flat();
 }
 
-function isEmptyTable({ words }: { readonly words: readonly Word[] }): boolean {
-  return words[2]?.text === "{" && words[3]?.text === "}";
+function isEmptyTable({ tokens }: { readonly tokens: readonly LuaToken[] }): boolean {
+  return tokens[2]?.text === "{" && tokens[3]?.text === "}";
 }
 
 /** Adds a space if Lua would otherwise read two tokens as one, or as a comment, long string, or malformed number. */
-function append(line: string, word: string): string {
-  const joint = `${line.slice(-1)}${word[0]}`;
-  return /\w\w|\d\.|\.[\d.]|--|\[\[/.test(joint) ? `${line} ${word}` : line + word;
+function append(line: string, token: string): string {
+  const boundary = `${line.slice(-1)}${token[0]}`;
+  return /\w\w|\d\.|\.[\d.]|--|\[\[/.test(boundary) ? `${line} ${token}` : line + token;
 }

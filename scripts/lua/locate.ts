@@ -10,12 +10,12 @@ const KEY_LOCKING_LINES = countLines(KEY_LOCKING);
  */
 export function describeErrorLine(name: string, line: number): string {
   const withKeyLocking = locate(name, line - KEY_LOCKING_LINES);
-  const without = locate(name, line);
-  if (!withKeyLocking && !without)
+  const withoutKeyLocking = locate(name, line);
+  if (!withKeyLocking && !withoutKeyLocking)
     throw new Error(`no source file has line ${line} of the script "${name}".`);
   return [
     `If it ran with key locking (on Upstash and the gateway, unless it is marked @plain):\n${withKeyLocking ?? "no such line"}`,
-    `If it ran without key locking (as on Redis and Valkey):\n${without ?? "no such line"}`,
+    `If it ran without key locking (as on Redis and Valkey):\n${withoutKeyLocking ?? "no such line"}`,
   ].join("\n\n");
 }
 
@@ -25,12 +25,12 @@ export function locate(name: string, line: number): string | undefined {
   const script = scripts.find((path) => path.endsWith(`/${name}.lua`));
   if (!script)
     throw new Error(`there is no script "${name}". Use the name of a .lua file, such as "acquire".`);
-  let rest = line;
+  let remainingLines = line;
   for (const { origins, text } of createLinker(readFile)(script)) {
-    const found = origins[rest - 1];
-    if (found)
-      return `packages/sdk/${found.path}:${found.line}: ${readFile(found.path).split("\n")[found.line - 1]?.trim()}`;
-    rest -= countLines(text);
+    const origin = origins[remainingLines - 1];
+    if (origin)
+      return `packages/sdk/${origin.path}:${origin.line}: ${readFile(origin.path).split("\n")[origin.line - 1]?.trim()}`;
+    remainingLines -= countLines(text);
   }
   return undefined;
 }

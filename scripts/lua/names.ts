@@ -30,7 +30,7 @@ export function rangeOf(node: Node): [number, number] {
   return (node as Node & { range: [number, number] }).range;
 }
 
-export function requiredBy(node: Node | undefined): string | undefined {
+export function requiredModuleOf(node: Node | undefined): string | undefined {
   if (node?.type !== "CallExpression" || node.base.type !== "Identifier") return undefined;
   const [argument] = node.arguments;
   if (node.base.name !== "require" || argument?.type !== "StringLiteral") return undefined;
@@ -42,8 +42,8 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   const replacements = new Map<number, Replacement>();
   const required = new Set<string>();
   const calls = new Set<number>();
-  const top: Scope = new Map();
-  let scope = top;
+  const topScope: Scope = new Map();
+  let scope = topScope;
   /** The number of locals in scope, used to give each a distinct name. */
   let localCount = 0;
 
@@ -58,12 +58,13 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
 
   function declare(variable: Identifier): void {
     const name = variable.name === tableName ? undefined : variable.name;
-    const meaning = module && scope === top ? { module, name, isMember: false } : shortName(localCount++);
-    scope.set(variable.name, meaning);
-    replace(variable, meaning);
+    const binding =
+      module && scope === topScope ? { module, name, isMember: false } : shortName(localCount++);
+    scope.set(variable.name, binding);
+    replace(variable, binding);
   }
 
-  function block(variables: readonly Node[], body: readonly Node[]): void {
+  function visitBlock(variables: readonly Node[], body: readonly Node[]): void {
     const outer = { scope, localCount };
     scope = new Map(scope);
     for (const variable of variables) if (variable.type === "Identifier") declare(variable);
@@ -72,17 +73,17 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   }
 
   function tableOf(node: Expression | undefined): Reference | undefined {
-    const other = requiredBy(node);
-    if (other) {
-      required.add(other);
-      return { module: other, name: undefined, isMember: false };
+    const requiredModule = requiredModuleOf(node);
+    if (requiredModule) {
+      required.add(requiredModule);
+      return { module: requiredModule, name: undefined, isMember: false };
     }
-    const meaning = node?.type === "Identifier" ? scope.get(node.name) : undefined;
-    return typeof meaning === "object" && meaning.name === undefined ? meaning : undefined;
+    const binding = node?.type === "Identifier" ? scope.get(node.name) : undefined;
+    return typeof binding === "object" && binding.name === undefined ? binding : undefined;
   }
 
   function visitLocal({ variables, init }: Extract<Statement, { type: "LocalStatement" }>): void {
-    const table = scope === top && requiredBy(init[0]) ? tableOf(init[0]) : undefined;
+    const table = scope === topScope && requiredModuleOf(init[0]) ? tableOf(init[0]) : undefined;
     if (table && variables[0]) scope.set(variables[0].name, table);
     else {
       init.forEach(visit);
@@ -93,7 +94,7 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   function visitFunction({ identifier, isLocal, parameters, body }: FunctionDeclaration): void {
     if (identifier?.type === "Identifier" && isLocal) declare(identifier);
     else if (identifier) visit(identifier);
-    block(parameters, body);
+    visitBlock(parameters, body);
   }
 
   function visitChildren(node: Node): void {
@@ -126,28 +127,28 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
         break;
       case "ForNumericStatement":
         for (const limit of [node.start, node.end, node.step]) if (limit) visit(limit);
-        block([node.variable], node.body);
+        visitBlock([node.variable], node.body);
         break;
       case "ForGenericStatement":
         node.iterators.forEach(visit);
-        block(node.variables, node.body);
+        visitBlock(node.variables, node.body);
         break;
       case "IfClause":
       case "ElseifClause":
       case "WhileStatement":
         visit(node.condition);
-        block([], node.body);
+        visitBlock([], node.body);
         break;
       case "ElseClause":
       case "DoStatement":
-        block([], node.body);
+        visitBlock([], node.body);
         break;
       case "RepeatStatement":
         // The body's locals are in scope in the condition.
-        block([], [...node.body, node.condition]);
+        visitBlock([], [...node.body, node.condition]);
         break;
       default:
-        if (requiredBy(node)) replace(node, tableOf(node as Expression));
+        if (requiredModuleOf(node)) replace(node, tableOf(node as Expression));
         else visitChildren(node);
     }
   }

@@ -18,23 +18,23 @@ const prefixOf = (part: Part) => part.defines?.module.split(".")[0];
  * the bundle size.
  */
 export function joinParts(scripts: readonly (readonly Part[])[]): (script: readonly Part[]) => Piece[] {
-  const before = new Map<Part, Set<Part | undefined>>();
-  const after = new Map<Part, Set<Part | undefined>>();
+  const predecessors = new Map<Part, Set<Part | undefined>>();
+  const successors = new Map<Part, Set<Part | undefined>>();
   for (const parts of scripts)
     for (const [i, part] of parts.entries()) {
-      before.set(part, (before.get(part) ?? new Set()).add(parts[i - 1]));
-      after.set(part, (after.get(part) ?? new Set()).add(parts[i + 1]));
+      predecessors.set(part, (predecessors.get(part) ?? new Set()).add(parts[i - 1]));
+      successors.set(part, (successors.get(part) ?? new Set()).add(parts[i + 1]));
     }
-  const belongTogether = (first: Part, second: Part) => {
+  const canMerge = (first: Part, second: Part) => {
     if (prefixOf(first) !== prefixOf(second)) return false;
-    return !first.defines || (after.get(first)?.size === 1 && before.get(second)?.size === 1);
+    return !first.defines || (successors.get(first)?.size === 1 && predecessors.get(second)?.size === 1);
   };
 
   return (parts) => {
     const groups: [Part, ...Part[]][] = [];
     for (const [i, part] of parts.entries()) {
       const previous = parts[i - 1];
-      if (previous && belongTogether(previous, part)) groups.at(-1)?.push(part);
+      if (previous && canMerge(previous, part)) groups.at(-1)?.push(part);
       else groups.push([part]);
     }
     return groups.map(pieceOf);

@@ -5,7 +5,7 @@ import { writeScripts } from "./generate.ts";
 import { FOLDERS, SDK } from "./sources.ts";
 
 export function watchScripts(): void {
-  const [scriptsOfLocks = ""] = writeScripts();
+  const [lockScriptsFile = ""] = writeScripts();
   watch(Object.values(FOLDERS), { cwd: fileURLToPath(SDK), ignoreInitial: true }).on("all", (_, path) => {
     if (!path.endsWith(".lua")) return;
     try {
@@ -13,7 +13,7 @@ export function watchScripts(): void {
     } catch (error) {
       console.error(String(error));
       // Write invalid code so Wrangler holds requests instead of serving stale Lua.
-      writeFileSync(scriptsOfLocks, `Failed to link the Lua scripts. ${error}\n`);
+      writeFileSync(lockScriptsFile, `Failed to link the Lua scripts. ${error}\n`);
     }
   });
 }

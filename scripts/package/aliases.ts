@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ESM_ONLY, fileOf } from "./entries.ts";
+import { distPathOf, ESM_ONLY } from "./entries.ts";
 
 // `npm run aliases -- FOLDER` packs the alias packages, such as `@holdfast/core` and `@holdfast/cron`. They're for apps
 // that still import the original package names. Each alias re-exports from `holdfast`.
@@ -69,8 +69,8 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
   const exports: Record<string, unknown> = { "./package.json": "./package.json" };
   for (const [path, subpath] of Object.entries(paths)) {
     const entry = join("holdfast", subpath);
-    const file = fileOf(path);
-    const hasDefault = "default" in (await import(join(ROOT, "dist", `${fileOf(subpath)}.js`)));
+    const file = distPathOf(path);
+    const hasDefault = "default" in (await import(join(ROOT, "dist", `${distPathOf(subpath)}.js`)));
     const text = `export * from "${entry}";\n${hasDefault ? `export { default } from "${entry}";\n` : ""}`;
     write(`${file}.js`, text);
     write(`${file}.d.ts`, text);

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { Plugin } from "rolldown";
-import { fileOf } from "./entries.ts";
+import { distPathOf } from "./entries.ts";
 
 /** Imports the SDK's ES modules from `dist` instead of bundling a copy. */
 export const builtSdk: Plugin = {
@@ -11,6 +11,6 @@ export const builtSdk: Plugin = {
   renderChunk: (code, { fileName }) =>
     code.replace(/(?<=from |import\()"@holdfast\/sdk([\w/-]*)"/g, (_, subpath) => {
       const dist = posix.relative(posix.dirname(fileName), ".") || ".";
-      return `"${dist}/${fileOf(`.${subpath}`)}.js"`;
+      return `"${dist}/${distPathOf(`.${subpath}`)}.js"`;
     }),
 };

@@ -6,13 +6,13 @@ import type { Plugin } from "rolldown";
  * Preserves declaration maps through bundling, so editors in this workspace can jump from the Worker or an example to
  * the source. The maps aren't packed.
  *
- * @param declared - The compiler's declaration output folder.
+ * @param declarationDir - The compiler's declaration output folder.
  */
-export function declarationMaps(declared: string): Plugin {
+export function declarationMaps(declarationDir: string): Plugin {
   return {
     name: "declaration-maps",
     load: (id) =>
-      id.startsWith(declared)
+      id.startsWith(declarationDir)
         ? { code: readFileSync(id, "utf8"), map: readFileSync(`${id}.map`, "utf8") }
         : null,
     generateBundle(_, files) {

@@ -9,18 +9,18 @@ import { parseSync } from "rolldown/utils";
 /** `@deprecated` messages by export name. */
 export type Deprecations = ReadonlyMap<string, string>;
 
-const known = new Map<string, Deprecations>();
+const deprecationsByFile = new Map<string, Deprecations>();
 
 export function deprecatedExports(file: string): Deprecations {
-  const found = known.get(file) ?? readDeprecations(file);
-  known.set(file, found);
-  return found;
+  const deprecations = deprecationsByFile.get(file) ?? readDeprecations(file);
+  deprecationsByFile.set(file, deprecations);
+  return deprecations;
 }
 
 function readDeprecations(file: string): Deprecations {
   const text = readFileSync(file, "utf8");
   const { program, comments } = parseSync(file, text);
-  const adviceAbove = ({ start }: { start: number }) => {
+  const messageAbove = ({ start }: { start: number }) => {
     const comment = comments.findLast(({ end }) => end <= start);
     if (!comment || text.slice(comment.end, start).trim() !== "") return undefined;
     return /@deprecated\b(.*?)(?=\s@\w|$)/s
@@ -28,26 +28,27 @@ function readDeprecations(file: string): Deprecations {
       ?.replace(/\s*\n\s*\*?\s*/g, " ")
       .trim();
   };
-  const passedOn = (source: { value: string } | null): Deprecations =>
+  const reExportedFrom = (source: { value: string } | null): Deprecations =>
     source?.value.startsWith(".") ? deprecatedExports(join(file, "..", source.value)) : new Map();
 
-  const found = new Map<string, string>();
-  const note = (name: string, advice: string | undefined) => advice !== undefined && found.set(name, advice);
+  const deprecations = new Map<string, string>();
+  const record = (name: string, message: string | undefined) =>
+    message !== undefined && deprecations.set(name, message);
   for (const node of program.body) {
     if (node.type === "ExportAllDeclaration" && !node.exported)
-      for (const [name, advice] of passedOn(node.source)) note(name, advice);
+      for (const [name, message] of reExportedFrom(node.source)) record(name, message);
     if (node.type !== "ExportNamedDeclaration") continue;
     for (const specifier of node.specifiers) {
-      const original = passedOn(node.source).get(nameOf(specifier.local));
-      note(nameOf(specifier.exported), adviceAbove(specifier) ?? adviceAbove(node) ?? original);
+      const original = reExportedFrom(node.source).get(nameOf(specifier.local));
+      record(nameOf(specifier.exported), messageAbove(specifier) ?? messageAbove(node) ?? original);
     }
     const { declaration } = node;
     // Skip overload signatures. Usually only one of them is deprecated, not the whole function.
     if (!declaration || declaration.type === "TSDeclareFunction") continue;
     for (const part of declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration])
-      if (part.id?.type === "Identifier") note(part.id.name, adviceAbove(node));
+      if (part.id?.type === "Identifier") record(part.id.name, messageAbove(node));
   }
-  return found;
+  return deprecations;
 }
 
 /** Matches types and classes, but not uppercase constants. */

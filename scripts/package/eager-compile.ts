@@ -10,18 +10,20 @@ import type { ESTree } from "rolldown/utils";
  * Folders in `packages/sdk` on the hot path for locks, `isFirst`, `once`, and jobs. Only these are rewritten.
  * Otherwise, importing the package would spend time compiling functions that the app never calls.
  */
-const FOLDERS = [
+const HOT_PATH_FOLDERS = [
   "core(/(calls|commands|lease|queue|store))?",
   "runs(/(attempt|commands|results))?",
   "(first|once)(/commands)?",
   "cron(/(commands|job|schedule|platforms|platforms/cloudflare))?",
 ];
-const OF_EVERY_CALL = new RegExp(`/packages/sdk/((${FOLDERS.join("|")})/[\\w-]+|core/kinds/mutexes)\\.ts$`);
+const HOT_PATH_PATTERN = new RegExp(
+  `/packages/sdk/((${HOT_PATH_FOLDERS.join("|")})/[\\w-]+|core/kinds/mutexes)\\.ts$`,
+);
 
-export const compiledAtLoad: Plugin = {
+export const eagerCompile: Plugin = {
   name: "compiled-at-load",
   transform(code, id) {
-    if (!OF_EVERY_CALL.test(id.replaceAll("\\", "/"))) return null;
+    if (!HOT_PATH_PATTERN.test(id.replaceAll("\\", "/"))) return null;
     return { code: rewrite(code, this.parse(code, { lang: "ts" })), map: null };
   },
 };
@@ -33,16 +35,16 @@ function rewrite(code: string, node: ESTree.Node): string {
     case "BlockStatement":
       return `{\n${rewriteStatements(code, node.body)}\n}`;
     case "FunctionExpression":
-      return `(${rewriteParts(code, node)})`;
+      return `(${rewriteChildren(code, node)})`;
     case "ArrowFunctionExpression":
       return `(${rewriteArrow(code, node)})`;
     case "Property":
     case "MethodDefinition":
       return node.type === "Property" && node.kind === "init" && !node.method
-        ? rewriteParts(code, node)
+        ? rewriteChildren(code, node)
         : rewriteMethod(code, node);
     default:
-      return rewriteParts(code, node);
+      return rewriteChildren(code, node);
   }
 }
 
@@ -57,22 +59,22 @@ function rewriteStatements(code: string, body: readonly ESTree.Node[]): string {
     node?.type === "TSDeclareFunction" ? [node.id?.name] : [],
   );
   const functions: string[] = [];
-  const others: string[] = [];
+  const otherStatements: string[] = [];
   for (const { statement, node } of statements) {
     if (node?.type === "FunctionDeclaration" && !overloaded.includes(node.id?.name))
       functions.push(
-        `${node === statement ? "" : "export "}const ${node.id?.name} = (${rewriteParts(code, node)});`,
+        `${node === statement ? "" : "export "}const ${node.id?.name} = (${rewriteChildren(code, node)});`,
       );
-    else others.push(rewrite(code, statement));
+    else otherStatements.push(rewrite(code, statement));
   }
   // Hoist the functions, because other statements may call one that's declared later.
-  return [...functions, ...others].join("\n");
+  return [...functions, ...otherStatements].join("\n");
 }
 
 /** Turns the object method `f() {}` into `f: (function () {})`. Other methods keep their form. */
 function rewriteMethod(code: string, node: ESTree.Node & { key: ESTree.Span; value: ESTree.Node }): string {
   const value = node.value as ESTree.Function;
-  const text = rewriteParts(code, value);
+  const text = rewriteChildren(code, value);
   const isPlain = node.type === "Property" && node.method && !node.computed && !value.generator;
   if (!isPlain || /\bsuper\b/.test(text)) return code.slice(node.start, value.start) + text;
   return `${code.slice(node.key.start, node.key.end)}: (${value.async ? "async " : ""}function ${text})`;
@@ -81,26 +83,26 @@ function rewriteMethod(code: string, node: ESTree.Node & { key: ESTree.Span; val
 /** V8 ignores parentheses around async arrows, so convert them to regular functions unless that changes behavior. */
 function rewriteArrow(code: string, node: ESTree.ArrowFunctionExpression): string {
   if (!node.async || /\b(this|arguments|super)\b/.test(code.slice(node.start, node.end)))
-    return rewriteParts(code, node);
+    return rewriteChildren(code, node);
   const arrowAt = code.lastIndexOf("=>", node.body.start);
-  const head = rewriteParts(code, node, node.start + "async".length, arrowAt);
-  const body = rewriteParts(code, node, arrowAt + "=>".length);
+  const head = rewriteChildren(code, node, node.start + "async".length, arrowAt);
+  const body = rewriteChildren(code, node, arrowAt + "=>".length);
   return `async function ${head}${node.expression ? `{ return (${body}); }` : body}`;
 }
 
 /** Returns a node's code from `start` to `end`, rewriting only its children. */
-function rewriteParts(code: string, node: ESTree.Node, start = node.start, end = node.end): string {
-  const parts = Object.values(node)
+function rewriteChildren(code: string, node: ESTree.Node, start = node.start, end = node.end): string {
+  const children = Object.values(node)
     .flat()
-    .filter((part): part is ESTree.Node => typeof part?.type === "string")
-    .sort((one, other) => one.start - other.start || other.end - one.end);
+    .filter((child): child is ESTree.Node => typeof child?.type === "string")
+    .sort((a, b) => a.start - b.start || b.end - a.end);
   let text = "";
   let copiedUntil = start;
-  for (const part of parts) {
+  for (const child of children) {
     // In `{ name }`, the key and value share a source range.
-    if (part.start < copiedUntil || part.end > end) continue;
-    text += code.slice(copiedUntil, part.start) + rewrite(code, part);
-    copiedUntil = part.end;
+    if (child.start < copiedUntil || child.end > end) continue;
+    text += code.slice(copiedUntil, child.start) + rewrite(code, child);
+    copiedUntil = child.end;
   }
   return text + code.slice(copiedUntil, end);
 }

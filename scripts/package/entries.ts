@@ -28,7 +28,7 @@ export const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url)
 export const ENTRIES: Readonly<Record<string, string>> = entriesIn(PACKAGES);
 
 /** Node-only entry points. All others also run at the edge and in browsers. */
-export const FOR_NODE: ReadonlySet<string> = new Set([
+export const NODE_ONLY: ReadonlySet<string> = new Set([
   "./testing/history",
   "./testing/node",
   "./testing/contract",
@@ -40,7 +40,7 @@ export const FOR_NODE: ReadonlySet<string> = new Set([
  * Node-only entry points that share chunks with the edge entry points. They have to, because stores and errors are
  * passed between the two kinds.
  */
-export const FOR_NODE_SERVERS: ReadonlySet<string> = new Set([
+export const NODE_ONLY_SHARING_CHUNKS: ReadonlySet<string> = new Set([
   "./idempotency/express",
   "./idempotency/fastify",
 ]);
@@ -56,7 +56,7 @@ export const ESM_ONLY: ReadonlySet<string> = new Set([
 export const STANDALONE = { "standalone/holdfast": "sdk/standalone/index.ts" };
 
 /** Executables and the files they launch. */
-export const PROGRAMS: Readonly<Record<string, string>> = {
+export const EXECUTABLES: Readonly<Record<string, string>> = {
   cli: "cli/cli.ts",
   serve: "cli/serve/index.ts",
   "gateway-cli": "dev/gateway/cli.ts",
@@ -64,23 +64,31 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
 };
 
 /** Libraries that users install themselves and share with the package. All others are bundled. */
-export const USERS_OWN = ["@opentelemetry/api", "hono", "ioredis", "react", "redis", "vitest", "zod"];
+export const EXTERNAL_LIBRARIES = [
+  "@opentelemetry/api",
+  "hono",
+  "ioredis",
+  "react",
+  "redis",
+  "vitest",
+  "zod",
+];
 
-/** Replaces `USERS_OWN` when bundling the executables, whose users haven't installed anything else. */
-export const USERS_OWN_WITH_PROGRAMS = ["ioredis", "vitest"];
+/** Replaces `EXTERNAL_LIBRARIES` when bundling the executables, whose users haven't installed anything else. */
+export const EXECUTABLE_EXTERNALS = ["ioredis", "vitest"];
 
 /** An entry point's path in `dist`, without the extension. Its types share this path. */
-export function fileOf(subpath: string): string {
+export function distPathOf(subpath: string): string {
   return subpath === "." ? "index" : subpath.slice(2);
 }
 
 export function sourcesOf(subpaths: readonly string[]): Record<string, string> {
-  return Object.fromEntries(subpaths.map((subpath) => [fileOf(subpath), ENTRIES[subpath] ?? ""]));
+  return Object.fromEntries(subpaths.map((subpath) => [distPathOf(subpath), ENTRIES[subpath] ?? ""]));
 }
 
 export function expectedExports(): string {
   const entries = Object.keys(ENTRIES).map((subpath) => {
-    const file = `./dist/${fileOf(subpath)}`;
+    const file = `./dist/${distPathOf(subpath)}`;
     return [subpath, ESM_ONLY.has(subpath) ? `${file}.js` : { import: `${file}.js`, require: `${file}.cjs` }];
   });
   return JSON.stringify({ ...Object.fromEntries(entries), "./package.json": "./package.json" });

@@ -7,7 +7,7 @@ const INTRODUCTION =
 const SEPARATOR = `\n\n${"-".repeat(80)}\n`;
 
 /** Collects the licenses that must ship with bundled libraries. Every bundler must use the plugin. */
-export function licences(ownSources: string) {
+export function createLicenseCollector(ownSources: string) {
   const folders = new Set<string>();
   const plugin: Plugin = {
     name: "licences",
@@ -15,13 +15,13 @@ export function licences(ownSources: string) {
       for (const file of Object.values(output))
         for (const id of file.type === "chunk" ? file.moduleIds : [])
           if (id.includes("/node_modules/") || !id.startsWith(ownSources)) {
-            const folder = packageOf(id);
+            const folder = findPackageRoot(id);
             if (folder !== undefined) folders.add(folder);
           }
     },
   };
   function text(): string {
-    const notices = new Map([...folders].map(notice));
+    const notices = new Map([...folders].map(readNotice));
     const titles = [...notices.keys()].sort();
     const sections = titles.map((title) => `${title}\n\n${notices.get(title)}`);
     return `${[`${INTRODUCTION}\n\n${titles.join("\n")}`, ...sections].join(SEPARATOR)}\n`;
@@ -29,22 +29,22 @@ export function licences(ownSources: string) {
   return { plugin, text };
 }
 
-function packageOf(id: string): string | undefined {
+function findPackageRoot(id: string): string | undefined {
   for (let folder = dirname(id); folder.includes("node_modules"); folder = dirname(folder)) {
     const manifest = join(folder, "package.json");
     // A package.json doesn't always mark a package's root. Subfolders such as `preact/hooks` can have their own
     // package.json, complete with a `name` field.
-    const isInstalled = /node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+$/.test(folder);
-    if (isInstalled && existsSync(manifest)) return folder;
+    const isPackageRoot = /node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+$/.test(folder);
+    if (isPackageRoot && existsSync(manifest)) return folder;
   }
   return undefined;
 }
 
-function notice(folder: string): [title: string, licence: string] {
+function readNotice(folder: string): [title: string, text: string] {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-  const licence = file
+  const licenseText = file
     ? readFileSync(join(folder, file), "utf8").trim()
     : `The package declares this license but doesn't include a license file: https://www.npmjs.com/package/${name}`;
-  return [`${name} ${version} (${license})`, licence];
+  return [`${name} ${version} (${license})`, licenseText];
 }

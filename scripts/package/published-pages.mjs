@@ -1,11 +1,11 @@
 // Adapts the repository's docs for the published package.
 
-const UNTIL_PUBLISHED = /<!-- until published -->[\s\S]*?<!-- end -->/g;
+const PRE_PUBLISH_BLOCK = /<!-- until published -->[\s\S]*?<!-- end -->/g;
 const CODE_OR_LINK = /^(`{3,})[\s\S]*?^\1|(!?)(\[[^\]]*\])\((?!\w+:|#)([^)\s]+)\)/gm;
 
 /** @param {string} page */
 export function withInstallFromNpm(page) {
-  return page.replace(UNTIL_PUBLISHED, "```sh\nnpm install holdfast\n```");
+  return page.replace(PRE_PUBLISH_BLOCK, "```sh\nnpm install holdfast\n```");
 }
 
 /**
@@ -17,7 +17,7 @@ export function withInstallFromNpm(page) {
  * @param {string} tag
  */
 export function withAbsoluteLinks(readme, repository, tag) {
-  return readme.replace(CODE_OR_LINK, (whole, fence, image, label, path) =>
-    fence ? whole : `${image}${label}(${repository}/${image ? "raw" : "blob"}/${tag}/${path})`,
+  return readme.replace(CODE_OR_LINK, (match, codeFence, image, label, path) =>
+    codeFence ? match : `${image}${label}(${repository}/${image ? "raw" : "blob"}/${tag}/${path})`,
   );
 }

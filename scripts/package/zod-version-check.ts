@@ -1,8 +1,8 @@
 import type { Plugin } from "rolldown";
 
-const CHECKED = "\0checked-zod";
+const CHECKED_ZOD_ID = "\0checked-zod";
 
-const TOO_OLD =
+const OLD_VERSION_MESSAGE =
   "holdfast/hono and holdfast/protocol need zod 4, but an older version is installed. Install zod@4, or run the lock " +
   "service on its own with `npx holdfast serve`, which doesn't need zod.";
 
@@ -11,18 +11,18 @@ const TOO_OLD =
  * package.json would block installation in every zod 3 project, even though most of them never import these entry
  * points. The check wraps the zod import, so it runs before any bundled library uses zod at load time.
  */
-export const usersZod: Plugin = {
+export const zodVersionCheck: Plugin = {
   name: "users-zod",
   resolveId(id, importer) {
     if (id !== "zod") return null;
-    return importer === CHECKED ? { id, external: true } : CHECKED;
+    return importer === CHECKED_ZOD_ID ? { id, external: true } : CHECKED_ZOD_ID;
   },
   load(id) {
-    if (id !== CHECKED) return null;
+    if (id !== CHECKED_ZOD_ID) return null;
     return `
       import { z as installed } from "zod";
       function checked() {
-        if (installed.core === undefined) throw new Error(${JSON.stringify(TOO_OLD)});
+        if (installed.core === undefined) throw new Error(${JSON.stringify(OLD_VERSION_MESSAGE)});
         return installed;
       }
       export const z = /* @__PURE__ */ checked();`;

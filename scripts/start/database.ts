@@ -1,5 +1,5 @@
 import { redisServerPath } from "../../packages/dev/testing/node/redis-process.ts";
-import { bringRedisServer } from "../installers/redis-server.ts";
+import { installRedisServer } from "../installers/redis-server.ts";
 
 // Installs a database server for `npm start` if there isn't one. It goes in this checkout, where `npm test` also finds
 // it. If that fails, the gateway runs Valkey as WebAssembly.
@@ -7,7 +7,7 @@ import { bringRedisServer } from "../installers/redis-server.ts";
 if (!process.env.HOLDFAST_REDIS_SERVER && redisServerPath() === null) {
   process.stderr.write("Installing a Redis server (first run only)\n");
   try {
-    bringRedisServer();
+    installRedisServer();
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n`);
   }

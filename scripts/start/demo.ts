@@ -5,69 +5,74 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 
 const LOCK = "contest";
-const TURNS_EACH = 2;
+const TURNS_PER_CLIENT = 2;
 /** Each turn takes one to two times this long. */
 const WORK_MS = 35;
 
 /** One client's turn holding the lock. Durations are in milliseconds. */
 export interface Grant {
-  readonly place: number;
+  readonly position: number;
   readonly client: string;
   readonly via: Client["via"];
   readonly fence: number;
   readonly waitedMs: number;
   readonly heldMs: number;
   /** The gap since the previous holder finished its work, or undefined for the first holder. */
-  readonly handOverMs: number | undefined;
+  readonly handoverMs: number | undefined;
 }
 
-export type Result = Awaited<ReturnType<typeof runContest>>;
+export type Result = Awaited<ReturnType<typeof runContentionDemo>>;
 
-export async function runContest(
+export async function runContentionDemo(
   clients: readonly Client[],
   meter: Gateway["meter"],
   signal: AbortSignal,
   onGrant: (grant: Grant) => void,
 ) {
-  const witness = new Witness();
+  const guarded = new CriticalSection();
   const grants: Grant[] = [];
   // If one client fails, the result is useless, so stop the others.
-  const failed = new AbortController();
-  const ending = AbortSignal.any([signal, failed.signal]);
+  const failureController = new AbortController();
+  const stopSignal = AbortSignal.any([signal, failureController.signal]);
   // Node 20 warns about more than ten listeners.
-  setMaxListeners(0, ending);
+  setMaxListeners(0, stopSignal);
 
-  let lastEnd: number | undefined;
+  let lastFinishedAt: number | undefined;
   await meter.reset();
-  const sent = { first: [] as number[], later: [] as number[] };
-  await together(clients, failed, async (client, turn) => {
-    const asked = performance.now();
-    const sentBefore = client.requests;
-    await client.withLock(LOCK, ending, async (fence) => {
-      const begin = performance.now();
-      const waitedMs = begin - asked;
-      const handOverMs = lastEnd && begin - lastEnd;
-      const heldMs = await witness.work(fence, workMs(), ending);
-      lastEnd = performance.now();
+  const requestCounts = { first: [] as number[], later: [] as number[] };
+  await runConcurrently(clients, failureController, async (client, turn) => {
+    const requestedAt = performance.now();
+    const requestsBefore = client.requests;
+    await client.withLock(LOCK, stopSignal, async (fence) => {
+      const acquiredAt = performance.now();
+      const waitedMs = acquiredAt - requestedAt;
+      const handoverMs = lastFinishedAt && acquiredAt - lastFinishedAt;
+      const heldMs = await guarded.work(fence, workMs(), stopSignal);
+      lastFinishedAt = performance.now();
       const { name, via } = client;
-      const grant = { place: grants.length + 1, client: name, via, fence, waitedMs, heldMs, handOverMs };
+      const grant = { position: grants.length + 1, client: name, via, fence, waitedMs, heldMs, handoverMs };
       grants.push(grant);
       onGrant(grant);
     });
-    if (client.via === "SDK") sent[turn === 0 ? "first" : "later"].push(client.requests - sentBefore);
+    if (client.via === "SDK")
+      requestCounts[turn === 0 ? "first" : "later"].push(client.requests - requestsBefore);
   });
   const { requests, billedCommands } = await meter.read();
 
-  const unguarded = new Witness();
-  await together(clients, failed, async () => void (await unguarded.work(0, workMs(), ending)));
+  const unguarded = new CriticalSection();
+  await runConcurrently(
+    clients,
+    failureController,
+    async () => void (await unguarded.work(0, workMs(), stopSignal)),
+  );
 
   return {
     grants,
     /** The expected number of acquisitions and final counter value. */
-    expected: clients.length * TURNS_EACH,
-    overlaps: witness.overlaps,
-    fencesRise: witness.fencesRise,
-    counter: witness.counter,
+    expected: clients.length * TURNS_PER_CLIENT,
+    overlaps: guarded.overlaps,
+    fencesIncrease: guarded.fencesIncrease,
+    counter: guarded.counter,
     counterWithoutLock: unguarded.counter,
     /** Measured by the gateway. */
     requests,
@@ -75,21 +80,21 @@ export async function runContest(
     sdkRequests: clients.reduce((sum, client) => sum + client.requests, 0),
     billedCommands,
     /** An SDK client's average request count for its first turn and for each later turn. */
-    sdkRequestsByTurn: { first: average(sent.first), later: average(sent.later) },
+    sdkRequestsByTurn: { first: average(requestCounts.first), later: average(requestCounts.later) },
   };
 }
 
-async function together(
+async function runConcurrently(
   clients: readonly Client[],
-  failed: AbortController,
+  failureController: AbortController,
   takeTurn: (client: Client, turn: number) => Promise<void>,
 ): Promise<void> {
   const runs = clients.map(async (client) => {
-    for (let turns = 0; turns < TURNS_EACH; turns++) await takeTurn(client, turns);
+    for (let turns = 0; turns < TURNS_PER_CLIENT; turns++) await takeTurn(client, turns);
   });
-  for (const run of runs) run.catch((error) => failed.abort(error));
+  for (const run of runs) run.catch((error) => failureController.abort(error));
   await Promise.allSettled(runs);
-  failed.signal.throwIfAborted();
+  failureController.signal.throwIfAborted();
 }
 
 function average(values: readonly number[]): number {
@@ -104,29 +109,29 @@ function workMs(): number {
  * Performs and verifies the critical section: reads a counter, waits, and writes it back incremented. Concurrent
  * clients would lose an update.
  */
-class Witness {
+class CriticalSection {
   counter = 0;
   /** How often a client started while another one was working. */
   overlaps = 0;
-  fencesRise = true;
-  #inside = 0;
+  fencesIncrease = true;
+  #activeCount = 0;
   #lastFence = 0;
 
   /** @returns how long the work took, in milliseconds. */
-  async work(fence: number, lastsMs: number, signal: AbortSignal): Promise<number> {
-    const started = performance.now();
-    if (this.#inside > 0) this.overlaps++;
-    if (fence <= this.#lastFence) this.fencesRise = false;
+  async work(fence: number, durationMs: number, signal: AbortSignal): Promise<number> {
+    const startedAt = performance.now();
+    if (this.#activeCount > 0) this.overlaps++;
+    if (fence <= this.#lastFence) this.fencesIncrease = false;
     this.#lastFence = fence;
-    this.#inside++;
+    this.#activeCount++;
     try {
-      const seen = this.counter;
-      await sleep(lastsMs, undefined, { signal });
-      this.counter = seen + 1;
+      const previousValue = this.counter;
+      await sleep(durationMs, undefined, { signal });
+      this.counter = previousValue + 1;
     } finally {
-      this.#inside--;
+      this.#activeCount--;
     }
-    return performance.now() - started;
+    return performance.now() - startedAt;
   }
 }
 
@@ -139,34 +144,34 @@ export interface Client {
   readonly via: "HTTP" | "SDK";
   /** How many requests this client sent directly to the gateway. Excludes requests that the service sent for it. */
   readonly requests: number;
-  withLock(lock: string, signal: AbortSignal, work: (fence: number) => Promise<void>): Promise<void>;
+  withLock(lock: string, signal: AbortSignal, fn: (fence: number) => Promise<void>): Promise<void>;
 }
 
 /** A lock service client, like a browser. */
 export function httpClient(name: string, url: string, token: string): Client {
   const locks = createClient({ url, token });
-  return { name, via: "HTTP", requests: 0, withLock: turnOf(locks) };
+  return { name, via: "HTTP", requests: 0, withLock: createWithLock(locks) };
 }
 
 /** An SDK client with its own database connection, like an edge function. */
 export function sdkClient(name: string, url: string, token: string): Client {
   let requests = 0;
-  const counted: typeof fetch = (input, init) => {
+  const countingFetch: typeof fetch = (input, init) => {
     requests++;
     return fetch(input, init);
   };
-  const locks = createLocks({ store: restStore({ url, token, fetch: counted }) });
+  const locks = createLocks({ store: restStore({ url, token, fetch: countingFetch }) });
   return {
     name,
     via: "SDK",
     get requests() {
       return requests;
     },
-    withLock: turnOf(locks),
+    withLock: createWithLock(locks),
   };
 }
 
-function turnOf(locks: Locks): Client["withLock"] {
+function createWithLock(locks: Locks): Client["withLock"] {
   const options = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, claimMs: CLAIM_MS };
-  return (lock, signal, work) => locks.request(lock, { ...options, signal }, ({ fence }) => work(fence));
+  return (lock, signal, fn) => locks.request(lock, { ...options, signal }, ({ fence }) => fn(fence));
 }

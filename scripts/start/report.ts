@@ -8,45 +8,45 @@ const VALUE_WIDTH = 11;
 
 export const GRANT_HEADER: string = styleText("dim", grantColumns("#", "client", "fence", "waited", "held"));
 
-export function grantLine({ place, client, via, fence, waitedMs, heldMs }: Grant): string {
-  const line = grantColumns(String(place), client, String(fence), ms(waitedMs), ms(heldMs));
+export function grantLine({ position, client, via, fence, waitedMs, heldMs }: Grant): string {
+  const line = grantColumns(String(position), client, String(fence), formatMs(waitedMs), formatMs(heldMs));
   return styleText(via === "HTTP" ? "cyan" : "magenta", line);
 }
 
-function grantColumns(place: string, client: string, fence: string, waited: string, held: string): string {
-  return `${place.padStart(4)}  ${client.padEnd(9)}${fence.padStart(18)}${waited.padStart(14)}${held.padStart(10)}`;
+function grantColumns(position: string, client: string, fence: string, waited: string, held: string): string {
+  return `${position.padStart(4)}  ${client.padEnd(9)}${fence.padStart(18)}${waited.padStart(14)}${held.padStart(10)}`;
 }
 
-export function faultsOf(result: Result): string[] {
-  const { grants, expected, overlaps, fencesRise, counter } = result;
-  const faults: string[] = [];
+export function findProblems(result: Result): string[] {
+  const { grants, expected, overlaps, fencesIncrease, counter } = result;
+  const problems: string[] = [];
   if (grants.length !== expected)
-    faults.push(`the lock was granted ${grants.length} times instead of ${expected}`);
-  if (overlaps > 0) faults.push(`two clients held the lock concurrently ${overlaps} times`);
-  if (!fencesRise) faults.push("a fencing token did not increase");
-  if (counter !== expected) faults.push(`the counter shows ${counter} instead of ${expected}`);
-  return faults;
+    problems.push(`the lock was granted ${grants.length} times instead of ${expected}`);
+  if (overlaps > 0) problems.push(`two clients held the lock concurrently ${overlaps} times`);
+  if (!fencesIncrease) problems.push("a fencing token did not increase");
+  if (counter !== expected) problems.push(`the counter shows ${counter} instead of ${expected}`);
+  return problems;
 }
 
 export function resultTable(result: Result): string {
-  const { grants, expected, overlaps, fencesRise, counter, counterWithoutLock } = result;
+  const { grants, expected, overlaps, fencesIncrease, counter, counterWithoutLock } = result;
   const { requests, sdkRequests, sdkRequestsByTurn, billedCommands } = result;
-  const handOvers = grants.flatMap(({ handOverMs }) => handOverMs ?? []);
+  const handovers = grants.flatMap(({ handoverMs }) => handoverMs ?? []);
   const http = grants.filter(({ via }) => via === "HTTP");
   const sdk = grants.filter(({ via }) => via === "SDK");
   return [
     row(
       "grants",
       `${grants.length} of ${expected}`,
-      split(http.length, sdk.length),
+      formatByTransport(http.length, sdk.length),
       grants.length === expected,
     ),
     row("overlaps", `${overlaps}`, "", overlaps === 0),
     row(
       "fences",
-      fencesRise ? "rising" : "NOT rising",
+      fencesIncrease ? "rising" : "NOT rising",
       "each token must exceed all earlier ones",
-      fencesRise,
+      fencesIncrease,
     ),
     row(
       "counter",
@@ -56,37 +56,37 @@ export function resultTable(result: Result): string {
     ),
     row(
       "requests per grant",
-      ratio(requests, grants),
-      split(ratio(requests - sdkRequests, http), ratio(sdkRequests, sdk)),
+      perGrant(requests, grants),
+      formatByTransport(perGrant(requests - sdkRequests, http), perGrant(sdkRequests, sdk)),
     ),
     row(
       "  SDK, later turns",
       sdkRequestsByTurn.later.toFixed(1),
       `${sdkRequestsByTurn.first.toFixed(1)} for the first wait, including its stream`,
     ),
-    row("commands billed", ratio(billedCommands, grants), "per grant on Upstash, including history"),
-    row("median hand-over", ms(median(handOvers)), "from one holder's release to the next holder"),
-    row("median wait", medianWait(grants), split(medianWait(http), medianWait(sdk))),
+    row("commands billed", perGrant(billedCommands, grants), "per grant on Upstash, including history"),
+    row("median hand-over", formatMs(median(handovers)), "from one holder's release to the next holder"),
+    row("median wait", medianWait(grants), formatByTransport(medianWait(http), medianWait(sdk))),
   ].join("\n");
 }
 
-/** `right` is undefined if any value is acceptable. */
-function row(label: string, value: string, remark: string, right?: boolean): string {
-  const shown = value.padEnd(VALUE_WIDTH);
-  const coloured = right === undefined ? shown : styleText(right ? "green" : "red", shown);
-  return `  ${label.padEnd(LABEL_WIDTH)}${coloured}${remark}`.trimEnd();
+/** `passed` is undefined if any value is acceptable. */
+function row(label: string, value: string, detail: string, passed?: boolean): string {
+  const padded = value.padEnd(VALUE_WIDTH);
+  const colored = passed === undefined ? padded : styleText(passed ? "green" : "red", padded);
+  return `  ${label.padEnd(LABEL_WIDTH)}${colored}${detail}`.trimEnd();
 }
 
-function split(http: number | string, sdk: number | string): string {
+function formatByTransport(http: number | string, sdk: number | string): string {
   return `${http} over HTTP, ${sdk} with the SDK`;
 }
 
-function ratio(count: number, grants: readonly Grant[]): string {
+function perGrant(count: number, grants: readonly Grant[]): string {
   return (count / grants.length).toFixed(1);
 }
 
 function medianWait(grants: readonly Grant[]): string {
-  return ms(median(grants.map(({ waitedMs }) => waitedMs)));
+  return formatMs(median(grants.map(({ waitedMs }) => waitedMs)));
 }
 
 function median(values: readonly number[]): number {
@@ -95,7 +95,7 @@ function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle) - 1] ?? 0)) / 2;
 }
 
-function ms(value: number): string {
+function formatMs(value: number): string {
   return `${Math.round(value).toLocaleString("en")} ms`;
 }
 
@@ -153,11 +153,11 @@ END`;
  * Aborts when the process should exit. The signal handlers stay installed because, under npm, one Ctrl-C arrives
  * multiple times (from the terminal and each parent process) and must not interrupt cleanup.
  */
-export function watchForEnd(): AbortSignal {
-  const ending = new AbortController();
-  const stop = () => ending.abort();
+export function createShutdownSignal(): AbortSignal {
+  const controller = new AbortController();
+  const stop = () => controller.abort();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, stop);
   // Handles a closed terminal or `| head`. Without a listener, the next write would crash the process before cleanup.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", stop);
-  return ending.signal;
+  return controller.signal;
 }

@@ -5,8 +5,8 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 
 /** @param token - Used as both the gateway token and the service's API key. */
 export async function startService(port: number, gatewayUrl: string, token: string) {
-  const built = new URL("../../dist/serve.js", import.meta.url);
-  const { LOOPBACK_ORIGINS, SITE, startServer }: typeof Serve = await import(built.href);
+  const serveModuleUrl = new URL("../../dist/serve.js", import.meta.url);
+  const { LOOPBACK_ORIGINS, SITE, startServer }: typeof Serve = await import(serveModuleUrl.href);
   const server = await startServer({
     host: HOST,
     port,
@@ -31,8 +31,8 @@ export interface StartOptions {
 }
 
 const PORTS = {
-  gatewayPort: { flag: "port", variable: "HOLDFAST_GATEWAY_PORT", standard: 8079, what: "gateway" },
-  workerPort: { flag: "worker-port", variable: "HOLDFAST_WORKER_PORT", standard: 8787, what: "service" },
+  gatewayPort: { flag: "port", variable: "HOLDFAST_GATEWAY_PORT", defaultPort: 8079, label: "gateway" },
+  workerPort: { flag: "worker-port", variable: "HOLDFAST_WORKER_PORT", defaultPort: 8787, label: "service" },
 } as const;
 
 export const USAGE = `Usage: npm start -- [options]
@@ -62,9 +62,9 @@ export function readOptions(args: string[], env: NodeJS.ProcessEnv): StartOption
   });
   if (values.help) return "help";
   const port = (key: keyof typeof PORTS): number => {
-    const { flag, variable, standard } = PORTS[key];
+    const { flag, variable, defaultPort } = PORTS[key];
     if (values[flag] !== undefined) return checkPort(`--${flag}`, values[flag]);
-    return env[variable] ? checkPort(variable, env[variable]) : standard;
+    return env[variable] ? checkPort(variable, env[variable]) : defaultPort;
   };
   const options = { gatewayPort: port("gatewayPort"), workerPort: port("workerPort"), once: values.once };
   if (options.gatewayPort === options.workerPort)
@@ -83,21 +83,21 @@ export const HOST = "127.0.0.1";
 /**
  * Returns a message listing unavailable ports and suggesting a command with free ones, or undefined if both are free.
  */
-export async function takenPorts(options: StartOptions): Promise<string | undefined> {
+export async function describePortConflicts(options: StartOptions): Promise<string | undefined> {
   const lines: string[] = [];
   const flags: string[] = [];
   for (const key of ["gatewayPort", "workerPort"] as const) {
-    const { what, flag, standard } = PORTS[key];
-    const problem = await whyNot(options[key]);
-    if (problem !== undefined) lines.push(`Port ${options[key]}, for the ${what}, ${problem}.`);
+    const { label, flag, defaultPort } = PORTS[key];
+    const problem = await findPortProblem(options[key]);
+    if (problem !== undefined) lines.push(`Port ${options[key]}, for the ${label}, ${problem}.`);
     const port = problem === undefined ? options[key] : await freePort();
-    if (port !== standard) flags.push(`--${flag} ${port}`);
+    if (port !== defaultPort) flags.push(`--${flag} ${port}`);
   }
   if (lines.length === 0) return undefined;
   return `${lines.join("\n")}\nIs npm start already running? To use other ports:\n\n  npm start -- ${flags.join(" ")}\n`;
 }
 
-function whyNot(port: number): Promise<string | undefined> {
+function findPortProblem(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const probe = createServer();
     probe.once("error", ({ code, message }: NodeJS.ErrnoException) =>

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { createGuard, type Locks } from "../../packages/sdk/core/index.ts";
 import { startClientProcess } from "./support/client-process.ts";
-import { startScene } from "./support/fixture.ts";
+import { startChaosFixture } from "./support/fixture.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const WAIT_MS = 60_000;
@@ -22,29 +22,29 @@ function msBetween(earlier: number, later: number): number {
 
 describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
   it("P5 a holder that resumes after its lease expired sees the loss immediately, and a guard rejects its write", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     await using sleeper = await startClientProcess(scene.url);
-    await sleeper.ask("acquire", "frozen", { ttlMs: 2000, renew: true });
+    await sleeper.call("acquire", "frozen", { ttlMs: 2000, renew: true });
     await sleeper.freeze();
 
     const next = await scene.client().locks.acquire("frozen", { waitMs: WAIT_MS });
     await createGuard({ store: scene.store() }).set("data", "next", { fence: next.fence });
     // The frozen process handles these requests after resuming.
-    const [look, write] = [sleeper.ask("look"), sleeper.ask("write", "data", "late")];
+    const [look, write] = [sleeper.call("look"), sleeper.call("write", "data", "late")];
     sleeper.thaw();
 
     expect(await look).toEqual({ aborted: true, remainingMs: 0 });
     expect(await write).toBe("stale");
-    expect(await sleeper.ask("release")).toBe("expired");
+    expect(await sleeper.call("release")).toBe("expired");
     expect(await next.release()).toBe("released");
   });
 
   it("P7 a frozen waiter delays the next waiter by claimMs, and rejoins the queue when it resumes", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     await using sleeper = await startClientProcess(scene.url);
     const { locks } = scene.client();
     const lease = await locks.acquire("frozen");
-    const turn = sleeper.ask("acquire", "frozen", { waitMs: WAIT_MS, claimMs: CLAIM_MS });
+    const turn = sleeper.call("acquire", "frozen", { waitMs: WAIT_MS, claimMs: CLAIM_MS });
     await vi.waitFor(async () => expect(await scene.redis.pubsub("CHANNELS")).toHaveLength(1), PATIENCE);
     const behind = scene.client().locks.acquire("frozen", { waitMs: WAIT_MS });
     await untilWaiting(locks, "frozen", 2);
@@ -65,11 +65,11 @@ describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
 
 describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
   it("a lease acquired after waiting keeps its full ttlMs after the process dies", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     await using client = await startClientProcess(scene.url);
     const { locks } = scene.client();
     const lease = await locks.acquire("migrate");
-    const turn = client.ask("acquire", "migrate", { ttlMs: 600_000, waitMs: WAIT_MS });
+    const turn = client.call("acquire", "migrate", { ttlMs: 600_000, waitMs: WAIT_MS });
     await untilWaiting(locks, "migrate", 1);
     await lease.release();
     await turn;
@@ -80,12 +80,12 @@ describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
   });
 
   it("P7 a dead holder and 50 dead waiters delay the next client by about the TTL plus twice claimMs at most", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     await using crowd = await startClientProcess(scene.url);
     const { locks } = scene.client();
-    await crowd.ask("acquire", "deserted", { ttlMs: 3000, renew: true });
+    await crowd.call("acquire", "deserted", { ttlMs: 3000, renew: true });
     for (let i = 0; i < 50; i++)
-      void crowd.ask("acquire", "deserted", { waitMs: WAIT_MS, claimMs: CLAIM_MS });
+      void crowd.call("acquire", "deserted", { waitMs: WAIT_MS, claimMs: CLAIM_MS });
     await untilWaiting(locks, "deserted", 50);
     const turn = scene.client().locks.acquire("deserted", { waitMs: WAIT_MS, claimMs: CLAIM_MS });
     await untilWaiting(locks, "deserted", 51);
@@ -98,15 +98,15 @@ describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
 
   it("P4 a lock whose acquire reply never reached the client is free again after its TTL", async () => {
     const ttlMs = 3000;
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     await using client = await startClientProcess(scene.url);
-    await client.ask("acquire", "loads the script", {});
-    scene.toGateway.stall("down");
-    void client.ask("acquire", "unheard", { ttlMs });
+    await client.call("acquire", "loads the script", {});
+    scene.gatewayProxy.stall("down");
+    void client.call("acquire", "unheard", { ttlMs });
     await vi.waitFor(async () => expect(await scene.redis.exists("holdfast:{unheard}")).toBe(1), PATIENCE);
     await client.kill();
     const killedAt = Date.now();
-    scene.toGateway.resume();
+    scene.gatewayProxy.resume();
 
     const lease = await scene.client().locks.acquire("unheard", { waitMs: WAIT_MS });
     expect(lease.fence / 1000 - killedAt).toBeLessThan(ttlMs + LATE_MS);

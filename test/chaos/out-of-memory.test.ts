@@ -1,13 +1,13 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { type Scene, startScene } from "./support/fixture.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const OUT_OF_MEMORY = { code: "refused", message: expect.stringContaining("out of memory") };
 
 /** Lowers `maxmemory` so the server rejects writes. Returns a function that removes the limit. */
-async function fill({ redis }: Scene): Promise<() => Promise<unknown>> {
+async function fill({ redis }: ChaosFixture): Promise<() => Promise<unknown>> {
   await redis.config("SET", "maxmemory", 1);
   return () => redis.config("SET", "maxmemory", 0);
 }
@@ -22,7 +22,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   it.each(KINDS)(
     "acquiring %s fails with an out-of-memory error, and succeeds once memory is available",
     async (_, take) => {
-      await using scene = await startScene();
+      await using scene = await startChaosFixture();
       const { locks } = scene.client();
       const makeRoom = await fill(scene);
       await expect(take(locks)).rejects.toMatchObject(OUT_OF_MEMORY);
@@ -34,7 +34,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   it.each(KINDS)(
     "releasing %s fails, and the client completes the release once memory is available",
     async (_, take) => {
-      await using scene = await startScene();
+      await using scene = await startChaosFixture();
       const { locks } = scene.client();
       const lease = await take(locks);
       const makeRoom = await fill(scene);
@@ -45,7 +45,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   );
 
   it("P5 a holder whose renewals fail loses its lease no later than it expires on the server", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     const lease = await scene.client().locks.acquire("renewed", { ttlMs: 2000, renew: true });
     const makeRoom = await fill(scene);
     const [holder] = (await scene.client().locks.inspect("renewed")).holders;
@@ -57,7 +57,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   });
 
   it("a holder keeps its lease if memory becomes available before the lease expires", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     const { locks, events } = scene.client();
     const lease = await locks.acquire("renewed", { ttlMs: 6000, renew: true });
     const { expiresAt } = lease;
@@ -71,7 +71,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   });
 
   it("a waiter gets the lock after a failed release once memory is available", async () => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     const { locks } = scene.client();
     const lease = await locks.acquire("waited-for", { ttlMs: 600_000 });
     const turn = scene.client().locks.acquire("waited-for", { waitMs: 30_000 });

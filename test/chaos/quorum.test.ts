@@ -7,16 +7,16 @@ import {
   type NodeVote,
   quorumStore,
 } from "../../packages/sdk/core/index.ts";
-import { type Scene, startScene } from "./support/fixture.ts";
-import { Holds, type Load, startLoad } from "./support/load.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
+import { HoldRecorder, type Load, startLoad } from "./support/load.ts";
 
 /** Long enough for renewals on a busy machine. New nodes wait this long before voting. */
 const MAX_TTL_MS = 3000;
 const TTL_MS = 2900;
 
-const labelOf = ({ server }: Scene) => `node-${server.port}`;
+const labelOf = ({ server }: ChaosFixture) => `node-${server.port}`;
 
-function quorumClient(nodes: readonly Scene[]) {
+function quorumClient(nodes: readonly ChaosFixture[]) {
   const events: LockEvent[] = [];
   const store = quorumStore(
     nodes.map((node) => node.store()),
@@ -24,14 +24,14 @@ function quorumClient(nodes: readonly Scene[]) {
   );
   return {
     locks: createLocks({ store, onEvent: (event) => void events.push(event) }),
-    votes: (node: Scene, vote: NodeVote) =>
+    votes: (node: ChaosFixture, vote: NodeVote) =>
       events.filter((event) => event.type === "voted" && event.node === labelOf(node) && event.vote === vote)
         .length,
   };
 }
 type Client = ReturnType<typeof quorumClient>;
 
-async function untilVoting(client: Client, node: Scene): Promise<void> {
+async function untilVoting(client: Client, node: ChaosFixture): Promise<void> {
   let tries = 0;
   await vi.waitFor(
     async () => {
@@ -47,14 +47,14 @@ describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held
   it("P1 P2 clients with the old and new node lists stay mutually exclusive as a node is added and another removed", async () => {
     await using stack = new AsyncDisposableStack();
     const [a, b, c, d] = [
-      stack.use(await startScene()),
-      stack.use(await startScene()),
-      stack.use(await startScene()),
-      stack.use(await startScene()),
+      stack.use(await startChaosFixture()),
+      stack.use(await startChaosFixture()),
+      stack.use(await startChaosFixture()),
+      stack.use(await startChaosFixture()),
     ];
     await foundQuorum([a, b, c].map((node) => node.store()));
     const loads: Load[] = [];
-    const start = (nodes: readonly Scene[]) => {
+    const start = (nodes: readonly ChaosFixture[]) => {
       const clients = [quorumClient(nodes), quorumClient(nodes)] as const;
       const load = stack.use(startLoad(clients, "busy", undefined, { ttlMs: TTL_MS }));
       loads.push(load);
@@ -96,7 +96,7 @@ describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held
     expect(lease.signal.aborted).toBe(false);
     await lease.release();
 
-    const holds = new Holds();
+    const holds = new HoldRecorder();
     for (const load of loads) {
       expect(load.failures).toEqual([]);
       holds.all.push(...load.holds.all);

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { startScene } from "../service/alerts/fixture.ts";
+import { startAlertsFixture } from "../service/alerts/fixture.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
 // Unlike redis-server, the virtual-time engine accepts transactions when full.
 onRealEngine("the lock service when Redis is out of memory", (fixture) => {
   it("can still revoke an API key", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     const body = { label: "leaked", scopes: ["locks:read"] };
     const { id, key } = (await scene.call("POST", "/v1/keys", { body })).json;
     await fixture.gateway.command("CONFIG", "SET", "maxmemory", 1);

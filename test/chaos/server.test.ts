@@ -1,16 +1,16 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
-import { Order } from "../support/event-order.ts";
-import { type Scene, startScene } from "./support/fixture.ts";
-import { Holds, startLoad } from "./support/load.ts";
+import { EventOrder } from "../support/event-order.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
+import { HoldRecorder, startLoad } from "./support/load.ts";
 
-type Strike = (scene: Scene) => unknown;
+type Strike = (scene: ChaosFixture) => unknown;
 
 describe.skipIf(!realRedis())("the server or network stalls for longer than the lease TTL", () => {
   /** Long enough for two clients to join the queue on a busy machine. */
   const TTL_MS = 4000;
   const PATIENCE = { timeout: TTL_MS, interval: 20 };
-  const goOn: Strike = ({ toGateway }) => toGateway.resume();
+  const goOn: Strike = ({ gatewayProxy: toGateway }) => toGateway.resume();
 
   // These mostly wait, so run them concurrently.
   it.concurrent.each<[string, Strike, Strike]>([
@@ -19,14 +19,14 @@ describe.skipIf(!realRedis())("the server or network stalls for longer than the 
       ({ server }) => server.kill("SIGSTOP"),
       ({ server }) => server.kill("SIGCONT"),
     ],
-    ["requests do not arrive", ({ toGateway }) => toGateway.stall("up"), goOn],
-    ["replies do not arrive", ({ toGateway }) => toGateway.stall("down"), goOn],
+    ["requests do not arrive", ({ gatewayProxy: toGateway }) => toGateway.stall("up"), goOn],
+    ["replies do not arrive", ({ gatewayProxy: toGateway }) => toGateway.stall("down"), goOn],
   ])(
     "P1 P5 if %s, the holder is notified before expiry, holders never overlap, and waiters get the lock",
     async (_, stop, resume) => {
-      await using scene = await startScene();
+      await using scene = await startChaosFixture();
       const holder = scene.client();
-      const holds = new Holds();
+      const holds = new HoldRecorder();
       const lease = await holder.locks.acquire("stopped", { ttlMs: TTL_MS });
       const asked = vi.fn(fetch);
       const turns: Promise<number>[] = [];
@@ -47,12 +47,12 @@ describe.skipIf(!realRedis())("the server or network stalls for longer than the 
 
       await stop(scene);
       asked.mockClear();
-      const order = new Order();
-      lease.signal.addEventListener("abort", () => order.note("told"));
+      const order = new EventOrder();
+      lease.signal.addEventListener("abort", () => order.record("told"));
       // The fencing token is the server's acquisition timestamp, and all processes share one clock.
       const expiry = order.after(lease.fence / 1000 + TTL_MS - Date.now(), "true expiry");
       await holds.during(lease, () => expiry);
-      expect(order.happened).toEqual(["told", "true expiry"]);
+      expect(order.events).toEqual(["told", "true expiry"]);
       // Another client tries to acquire the lock meanwhile.
       await vi.waitFor(() => expect(asked).toHaveBeenCalled(), 5000);
       await resume(scene);
@@ -69,9 +69,9 @@ describe.skipIf(!realRedis())("connections break under load", () => {
   it.each<[string, Strike]>([
     ["redis-server drops command connections", ({ redis }) => redis.client("KILL", "TYPE", "normal")],
     ["redis-server drops pub/sub connections", ({ redis }) => redis.client("KILL", "TYPE", "pubsub")],
-    ["clients are disconnected from the gateway", ({ toGateway }) => toGateway.cut()],
+    ["clients are disconnected from the gateway", ({ gatewayProxy: toGateway }) => toGateway.cut()],
   ])("P1 P3 if %s, every client gets the lock and holders never overlap", async (_, strike) => {
-    await using scene = await startScene();
+    await using scene = await startChaosFixture();
     const clients = Array.from({ length: 5 }, () => scene.client());
     await using load = startLoad(clients, "broken");
     let broken = 0;
@@ -91,7 +91,7 @@ describe.skipIf(!realRedis())("connections break under load", () => {
 
 describe.skipIf(!realRedis())("redis-server crashes", () => {
   it("P1 with appendfsync always, holders never overlap even if Redis crashes during every third lease", async () => {
-    await using scene = await startScene(["--appendonly", "yes", "--appendfsync", "always"]);
+    await using scene = await startChaosFixture(["--appendonly", "yes", "--appendfsync", "always"]);
     const onlooker = scene.client();
     let grants = 0;
     const refused: boolean[] = [];

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KEY, type RunningService, startService } from "../client/service.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 // CLI output must match the API, whether the CLI queries the service or the database.
 
 let service: RunningService;
-const cli = commandLine();
+const cli = setupCli();
 
 async function api(path: string, body?: object) {
   const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
@@ -17,9 +17,9 @@ async function api(path: string, body?: object) {
 beforeAll(async () => {
   service = await startService();
   const forLong = { ttlMs: 600_000, renew: false };
-  await service.beside.acquire("view:never", forLong);
+  await service.directLocks.acquire("view:never", forLong);
   // Renew immediately with a different TTL, so only the database can know about the renewal.
-  await (await service.beside.acquire("view:renewed", forLong)).extend(3_600_000);
+  await (await service.directLocks.acquire("view:renewed", forLong)).extend(3_600_000);
   for (const [i, forMs] of [1, 1, 600_000].entries()) {
     const inQueue = { channel: `wake:${String(i).repeat(22)}`, nonce: `nonce-of-${i}`, forMs };
     await api("locks/view:never/acquire", { inQueue, attemptId: `attempt-${i}`, owner: `owner-of-${i}` });
@@ -61,7 +61,7 @@ describe.each(["the service", "the database"])("the CLI connected to %s", (way) 
 it("listing 1,000 locks takes one request to the service per page", async () => {
   for (let from = 0; from < 1000; from += 50) {
     const names = Array.from({ length: 50 }, (_, i) => `many:${from + i}`);
-    await service.beside.acquireAll(names, { ttlMs: 600_000, renew: false });
+    await service.directLocks.acquireAll(names, { ttlMs: 600_000, renew: false });
   }
   const { client, network } = service.client();
   const found = new Set<string>();

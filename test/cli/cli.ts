@@ -9,38 +9,41 @@ import { bundleApp } from "../support/bundle.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
-export const PATIENCE = { timeout: 15_000, interval: 20 };
+export const WAIT_OPTIONS = { timeout: 15_000, interval: 20 };
 
 /** Built once per test file. */
-let built: Promise<string> | undefined;
+let buildFolder: Promise<string> | undefined;
 afterAll(async () => {
-  if (built) await rm(await built, { recursive: true, force: true });
+  if (buildFolder) await rm(await buildFolder, { recursive: true, force: true });
 });
 
-export interface Start {
+export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Wraps the command, for example to run it in a terminal. */
-  readonly through?: (command: readonly string[]) => readonly string[];
+  readonly wrapCommand?: (command: readonly string[]) => readonly string[];
 }
 
 /**
  * Builds the CLI from source and runs it in child processes, with `gateway()` configured in their environment. Kills
  * leftover processes after each test.
  */
-export function commandLine(gateway?: () => Gateway) {
+export function setupCli(gateway?: () => Gateway) {
   let folder = "";
   const running: ChildProcess[] = [];
   beforeAll(async () => {
-    built ??= build();
-    folder = await built;
+    buildFolder ??= build();
+    folder = await buildFolder;
   });
   afterEach(() => {
     for (const child of running.splice(0)) child.kill("SIGKILL");
   });
 
-  const start = (args: readonly string[], { env = {}, through = (words) => words }: Start = {}) => {
-    const [file = "", ...words] = through([process.execPath, join(folder, "cli.js"), ...args]);
-    const child = spawn(file, words, {
+  const start = (
+    args: readonly string[],
+    { env = {}, wrapCommand = (command) => command }: StartOptions = {},
+  ) => {
+    const [file = "", ...commandArgs] = wrapCommand([process.execPath, join(folder, "cli.js"), ...args]);
+    const child = spawn(file, commandArgs, {
       env: {
         PATH: process.env.PATH ?? "",
         ...(gateway && { UPSTASH_REDIS_REST_URL: gateway().url, UPSTASH_REDIS_REST_TOKEN: TOKEN }),
@@ -49,20 +52,20 @@ export function commandLine(gateway?: () => Gateway) {
       stdio: ["pipe", "pipe", "pipe"],
     });
     running.push(child);
-    return watched(child);
+    return captureProcess(child);
   };
   return {
     start,
-    run: (args: readonly string[], options?: Start) => start(args, options).ended,
+    run: (args: readonly string[], options?: StartOptions) => start(args, options).ended,
     /** Returns a writable file path. */
     file: (name: string) => join(folder, name),
   };
 }
 
 /** A running CLI and its child processes. */
-export type CliProcess = ReturnType<typeof watched>;
+export type CliProcess = ReturnType<typeof captureProcess>;
 
-function watched(child: ChildProcess) {
+function captureProcess(child: ChildProcess) {
   let [out, err] = ["", ""];
   child.stdout?.setEncoding("utf8").on("data", (text) => {
     out += text;
@@ -77,11 +80,11 @@ function watched(child: ChildProcess) {
     out: () => out,
     err: () => err,
     /** Waits until stdout contains `text`. */
-    says: (text: string | RegExp) =>
+    waitForOutput: (text: string | RegExp) =>
       vi.waitFor(() => {
         if (typeof text === "string") expect(out, err).toContain(text);
         else expect(out, err).toMatch(text);
-      }, PATIENCE),
+      }, WAIT_OPTIONS),
     ended,
   };
 }

@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { redisServerPath, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 onRealEngine("CLI connection settings", (fixture) => {
-  const cli = commandLine();
+  const cli = setupCli();
   const run = (env: Record<string, string>) =>
     cli.run(["lock", fixture.name(), "--", "echo", "ran"], { env });
   const vercel = () => ({ KV_REST_API_URL: fixture.gateway.url, KV_REST_API_TOKEN: TOKEN });

@@ -1,15 +1,19 @@
 import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { firstDuplicate, jobDuplicate, onceDuplicate } from "../../packages/cli/doctor/checks/duplicates.ts";
-import { lifetimes, PAYLOADS } from "../../packages/cli/doctor/checks/key-ttls.ts";
-import { scriptErrors } from "../../packages/cli/doctor/checks/script-errors.ts";
-import { scriptMemory } from "../../packages/cli/doctor/checks/script-memory.ts";
+import {
+  isFirstDuplicateCheck,
+  jobDuplicateCheck,
+  onceDuplicateCheck,
+} from "../../packages/cli/doctor/checks/duplicates.ts";
+import { keyTtlsCheck, PAYLOADS } from "../../packages/cli/doctor/checks/key-ttls.ts";
+import { scriptErrorsCheck } from "../../packages/cli/doctor/checks/script-errors.ts";
+import { scriptMemoryCheck } from "../../packages/cli/doctor/checks/script-memory.ts";
 import { type Database, restDatabase } from "../../packages/cli/doctor/database.ts";
 import type { Check } from "../../packages/cli/doctor/finding.ts";
-import { examine } from "../../packages/cli/doctor/run-checks.ts";
+import { runChecks } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
+import { ERROR_FORMS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
 
 onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */
@@ -17,21 +21,21 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
     const real = restDatabase(f.gateway.url, TOKEN);
     const ask: Database["ask"] = ([name = "", source = "", ...rest], limitMs) =>
       real.ask([name, name === "EVAL" ? change(source) : source, ...rest], limitMs);
-    const newStore = async () => changingScripts(await real.newStore(), change);
+    const newStore = async () => withRewrittenScripts(await real.newStore(), change);
     const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
-    const { findings, keysLeft } = await examine({ ...real, ask, newStore }, [which], options);
+    const { findings, keysLeft } = await runChecks({ ...real, ask, newStore }, [which], options);
     expect(keysLeft).toBe(0);
     return findings[0];
   }
 
   it.each(ERROR_FORMS)("reports an error if redis.pcall returns %s for a failed command", async (form) => {
-    expect(await check(scriptErrors, withErrorsAs(form))).toMatchObject({
+    expect(await check(scriptErrorsCheck, withErrorsAs(form))).toMatchObject({
       status: "problem",
       severity: "error",
     });
   });
 
-  it.each([onceDuplicate, jobDuplicate, firstDuplicate])(
+  it.each([onceDuplicateCheck, jobDuplicateCheck, isFirstDuplicateCheck])(
     "reports an error if a duplicate call runs again in the $id check",
     async (which) => {
       const forgetting = (source: string) => `
@@ -58,7 +62,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
   it.each(PAYLOADS)(
     "reports an error if RESTORE creates a string instead of $what",
     async ({ what, dump }) => {
-      const finding = await check(lifetimes, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
+      const finding = await check(keyTtlsCheck, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
       expect(finding).toMatchObject({
         status: "problem",
         severity: "error",
@@ -68,7 +72,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
   );
 
   it.each(PAYLOADS)("reports a warning if RESTORE rejects $what", async ({ dump }) => {
-    const finding = await check(lifetimes, restoring(dump, "{ err = 'ERR foreign payload' }"));
+    const finding = await check(keyTtlsCheck, restoring(dump, "{ err = 'ERR foreign payload' }"));
     expect(finding).toMatchObject({ severity: "warning", found: "ERR foreign payload" });
   });
 
@@ -87,7 +91,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
       local used = collectgarbage('count') - before
       collectgarbage('restart')
       return used > ${limitKb} and redis.error_reply('ERR too much') or result`;
-    expect(await check(scriptMemory, limited)).toMatchObject(expected);
+    expect(await check(scriptMemoryCheck, limited)).toMatchObject(expected);
   });
 });
 

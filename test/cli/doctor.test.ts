@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { billed } from "../../packages/cli/doctor/checks/handover.ts";
+import { withBilledCount } from "../../packages/cli/doctor/checks/handover.ts";
 import type { Report } from "../../packages/cli/doctor/report.ts";
 import { type GatewayOptions, startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
@@ -16,11 +16,11 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { serve } from "../support/serve.ts";
 import { startTcpProxy } from "../support/tcp-proxy.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 /** Empty variables are treated as unset. */
 const NOTHING = { UPSTASH_REDIS_REST_URL: "", UPSTASH_REDIS_REST_TOKEN: "" };
-const cli = commandLine();
+const cli = setupCli();
 const stores = readFileSync(new URL("../../docs/guides/stores.md", import.meta.url), "utf8");
 const [, documented = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(stores) ?? [];
 
@@ -77,7 +77,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
 
   it("counts the same number of billed commands as the server", async () => {
     let counted = 0;
-    const store = billed(restStore({ url: f.gateway.url, token: TOKEN }), (commands) => {
+    const store = withBilledCount(restStore({ url: f.gateway.url, token: TOKEN }), (commands) => {
       counted += commands;
     });
     const use = async () => {

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
 import { onRealEngine } from "../support/fixture.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 // Each script must produce the same output whether "$@" is `flock FILE` or `holdfast lock NAME --`.
 const SCRIPTS: readonly (readonly [what: string, script: string, said: string])[] = [
@@ -50,7 +50,7 @@ const inBash = (script: string) => (words: readonly string[]) => [
 ];
 
 onRealEngine("holdfast lock as a drop-in replacement for flock(1)", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
 
   it.skipIf(process.platform !== "linux").each([
     ["nosuch", 127, '"nosuch": command not found'],
@@ -58,7 +58,7 @@ onRealEngine("holdfast lock as a drop-in replacement for flock(1)", (fixture) =>
     ["/tmp", 126, '"/tmp": cannot be executed (EACCES)'],
   ])("prints its own error message if the command %s cannot be started", async (command, code, said) => {
     const ended = await cli.run(["lock", fixture.name(), "--", command], {
-      through: inBash(`ulimit -Sn 123; "$@"; exit $?`),
+      wrapCommand: inBash(`ulimit -Sn 123; "$@"; exit $?`),
     });
     expect(ended).toMatchObject({ code, err: `holdfast: ${said}.\n` });
   });
@@ -71,7 +71,7 @@ onRealEngine("holdfast lock as a drop-in replacement for flock(1)", (fixture) =>
     const { stdout } = await promisify(execFile)(bash, words, { env });
     expect(stdout).toBe(said);
 
-    const ours = await cli.run(["lock", fixture.name(), "--"], { env: { TMP }, through: inBash(script) });
+    const ours = await cli.run(["lock", fixture.name(), "--"], { env: { TMP }, wrapCommand: inBash(script) });
     expect(ours.out).toBe(said);
   });
 });

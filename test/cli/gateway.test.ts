@@ -1,17 +1,20 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type CliProcess, commandLine } from "./cli.ts";
+import { type CliProcess, setupCli } from "./cli.ts";
 
 // Tests the `holdfast-gateway` CLI.
 
 const PROGRAM = fileURLToPath(new URL("../../packages/dev/gateway/cli.ts", import.meta.url));
-const cli = commandLine();
+const cli = setupCli();
 const run = (args: string[], env = {}) =>
-  cli.start(args, { env, through: ([node = "", , ...words]) => [node, "--no-warnings", PROGRAM, ...words] });
+  cli.start(args, {
+    env,
+    wrapCommand: ([node = "", , ...words]) => [node, "--no-warnings", PROGRAM, ...words],
+  });
 
 const urlOf = async (gateway: CliProcess) => {
-  await gateway.says("UPSTASH_REDIS_REST_TOKEN=");
+  await gateway.waitForOutput("UPSTASH_REDIS_REST_TOKEN=");
   return /UPSTASH_REDIS_REST_URL=(\S+)/.exec(gateway.out())?.[1] as string;
 };
 

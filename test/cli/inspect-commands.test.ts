@@ -2,12 +2,12 @@ import { expect, it, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 const ISO = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
 onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
 
   it("ls prints a table with no escape sequences if stdout is not a terminal", async () => {
     const prefix = `${fixture.name()}:`;
@@ -94,11 +94,11 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const watching = cli.start(["inspect", name, "--watch", "100ms", "--json"]);
-    await watching.says(/"held":false.*\n/);
+    await watching.waitForOutput(/"held":false.*\n/);
     const lease = await locks.acquire(name);
-    await watching.says(/"held":true.*\n/);
+    await watching.waitForOutput(/"held":true.*\n/);
     await lease.release();
-    await watching.says(/"held":true.*\n(?:.*\n)*.*"held":false.*\n/);
+    await watching.waitForOutput(/"held":true.*\n(?:.*\n)*.*"held":false.*\n/);
     watching.child.kill("SIGINT");
     expect((await watching.ended).signal).toBe("SIGINT");
   });
@@ -108,7 +108,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     const { locks } = fixture.client();
     const lease = await locks.acquire(name);
     const next = fixture.client().locks.acquire(name, { metadata: "me" });
-    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), PATIENCE);
+    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), WAIT_OPTIONS);
     const { out } = await cli.run(["inspect", name]);
     expect(out).toMatch(
       /\n\nWAITER +PLACE +MODE +WEIGHT +WAITS FOR +METADATA\n\w{10} +1 +exclusive +1 +\S+ +"me"\n/,

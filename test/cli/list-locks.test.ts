@@ -3,7 +3,7 @@ import { watchLocks } from "../../packages/cli/list-locks.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { OPERATOR, testService } from "../../packages/service/server/test-service.ts";
+import { OPERATOR_KEY, testService } from "../../packages/service/server/test-service.ts";
 
 const service = testService();
 const names = Array.from({ length: 150 }, (_, i) => `order:${i}`).sort();
@@ -18,7 +18,7 @@ async function start(rewrite = (url: string) => url) {
   const urls: string[] = [];
   const client = createClient({
     url: "https://locks.example",
-    token: OPERATOR,
+    token: OPERATOR_KEY,
     fetch: async (input, init) => {
       urls.push(String(input));
       return app.request(rewrite(String(input)), init);

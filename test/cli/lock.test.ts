@@ -1,11 +1,11 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { describe, expect, it, vi } from "vitest";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { about } from "../support/keys.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { matchesLock } from "../support/keys.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 onRealEngine("holdfast lock", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
   const look = (name: string) => fixture.client().locks.inspect(name);
 
   it("runs two commands with the same lock name sequentially, with increasing fencing tokens", async () => {
@@ -23,7 +23,7 @@ onRealEngine("holdfast lock", (fixture) => {
   it("lets readers overlap but blocks a writer, and enforces --permits for a semaphore", async () => {
     const name = fixture.name();
     const readers = [1, 2].map(() => cli.start(["lock", name, "--kind", "read", "--", "cat"]));
-    await vi.waitFor(async () => expect((await look(name)).used).toBe(2), PATIENCE);
+    await vi.waitFor(async () => expect((await look(name)).used).toBe(2), WAIT_OPTIONS);
     expect((await cli.run(["lock", name, "--kind", "write", "-n", "--", "true"])).code).toBe(1);
     for (const { child } of readers) child.stdin?.end();
     for (const { ended } of readers) expect((await ended).code).toBe(0);
@@ -31,7 +31,7 @@ onRealEngine("holdfast lock", (fixture) => {
     const few = fixture.name();
     const semaphore = ["lock", few, "--kind", "semaphore", "--permits", "1"];
     const first = cli.start([...semaphore, "--", "cat"]);
-    await vi.waitFor(async () => expect((await look(few)).used).toBe(1), PATIENCE);
+    await vi.waitFor(async () => expect((await look(few)).used).toBe(1), WAIT_OPTIONS);
     expect((await cli.run([...semaphore, "-n", "--", "true"])).code).toBe(1);
     first.child.stdin?.end();
     expect((await first.ended).code).toBe(0);
@@ -53,14 +53,14 @@ onRealEngine("holdfast lock", (fixture) => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "2s", "--", "cat"]);
     held.child.stdin?.write("hello\n");
-    await held.says("hello");
+    await held.waitForOutput("hello");
     const { lastFence } = await look(name);
     await vi.waitFor(async () => {
       const { held, holders } = await look(name);
       expect(held).toBe(true);
       expect(Date.now() - (holders[0]?.since ?? Number.NaN)).toBeGreaterThan(2600);
       expect(holders[0]?.fence).toBe(lastFence);
-    }, PATIENCE);
+    }, WAIT_OPTIONS);
     held.child.stdin?.end();
     expect(await held.ended).toMatchObject({ code: 0, out: "hello\n" });
   });
@@ -69,7 +69,7 @@ onRealEngine("holdfast lock", (fixture) => {
     const name = fixture.name();
     const lease = await fixture.client().locks.acquire(name);
     const waiting = cli.start(["lock", name, "--", "echo", "mine"]);
-    await vi.waitFor(async () => expect((await look(name)).waiting).toBe(1), PATIENCE);
+    await vi.waitFor(async () => expect((await look(name)).waiting).toBe(1), WAIT_OPTIONS);
     expect((await look(name)).waiters[0]?.metadata).toMatchObject({ pid: waiting.pid, command: "echo" });
     await lease.release();
     expect(await waiting.ended).toMatchObject({ code: 0, out: "mine\n", err: "" });
@@ -96,7 +96,7 @@ onRealEngine("holdfast lock", (fixture) => {
     const { name } = await fixture.client().locks.acquire(fixture.name());
     // Fail every request after the one that tries the lock and the one that joins the queue.
     let requests = 0;
-    const isForLock = about(name);
+    const isForLock = matchesLock(name);
     fixture.gateway.faults.inject({
       action: "status",
       status: 503,

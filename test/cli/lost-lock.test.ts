@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { FaultRequest } from "../../packages/dev/gateway/index.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 const LOST = 75;
 
 onRealEngine("holdfast lock when the lock is lost", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
 
   describe("when the server stops responding to renewals", () => {
     it.each([
@@ -16,7 +16,7 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
       const name = fixture.name();
       const work = `${trap}; echo ready; while :; do date +beat%s%3N; sleep 0.05; done`;
       const held = cli.start(["lock", name, "--ttl", "2003ms", "--", "sh", "-c", work]);
-      await held.says("ready");
+      await held.waitForOutput("ready");
       // Block all renewals, so a waiter gets the lock when the lease expires.
       const renews = ({ commands }: FaultRequest) => commands.flat().some((word) => /\b2003\b/.test(word));
       fixture.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY, when: renews });
@@ -35,7 +35,7 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
     const work = `sh -c "$1" child & setsid sh -c "$1" session & eval "$1"`;
     const command = ["sh", "-c", work, "parent", stubborn];
     const held = cli.start(["lock", name, "--ttl", "6s", "--grace", "2s", "--", ...command]);
-    await held.says(/(ready\n){3}/);
+    await held.waitForOutput(/(ready\n){3}/);
     await fixture.client().locks.forceRelease(name);
     const { code, out } = await held.ended;
     expect(code).toBe(LOST);
@@ -56,7 +56,7 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
   it("keeps the command's exit code if the release gets no response, and prints when the lock will expire", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "5s", "--", "sh", "-c", "echo ready; cat; exit 4"]);
-    await held.says("ready");
+    await held.waitForOutput("ready");
     fixture.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     held.child.stdin?.end();
     const { code, err } = await held.ended;

@@ -3,7 +3,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { KEY, REDIS_TOKEN, type RunningService, startService } from "../client/service.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 // Tests `inspect` and `break` on `once` keys and idempotent requests, directly and through the lock service.
 
@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-const cli = commandLine();
+const cli = setupCli();
 const store = () => restStore({ url: service.gateway.url, token: REDIS_TOKEN });
 const once = () => createOnce({ store: store() });
 const FORGET = ["break", "--reason", "run it again", "--yes", "--forget"];
@@ -200,7 +200,7 @@ describe("API key permissions for once() keys", () => {
       expect((await call("/v1/audit", undefined, colleague.key)).entries).toMatchObject([
         { action: "once-forgotten", actor: admin.id, target: `once:${key}`, reason: "run it again" },
       ]);
-    }, PATIENCE);
+    }, WAIT_OPTIONS);
   });
 
   it("inspect and break cause no 403 responses if the API key cannot read once() keys", async () => {

@@ -3,14 +3,14 @@ import { expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, type RunRecord } from "../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 const NOT_DONE = 75;
 const GAVE_UP = 76;
 const run = (job: string, occurrence = "1") => ["run", "--job", job, "--occurrence", occurrence];
 
 onRealEngine("holdfast run", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
 
   it("runs an occurrence only once if it is started twice concurrently and again later", async () => {
     const job = fixture.name();
@@ -37,7 +37,7 @@ onRealEngine("holdfast run", (fixture) => {
   it("waits for a database outage to end so it can record a success before exiting", async () => {
     const job = fixture.name();
     const running = cli.start([...run(job), "--", "sh", "-c", "echo ready; cat"]);
-    await running.says("ready");
+    await running.waitForOutput("ready");
     const until = Date.now() + 6000;
     const when = () => Date.now() < until;
     fixture.gateway.faults.inject({ action: "status", status: 503, times: Number.POSITIVE_INFINITY, when });
@@ -115,7 +115,7 @@ onRealEngine("holdfast run", (fixture) => {
     const job = fixture.name();
     const work = `trap "exit 7" TERM; echo ready; while :; do sleep 0.05; done`;
     const running = cli.start([...run(job), "--backoff", "1m", "--", "sh", "-c", work]);
-    await running.says("ready");
+    await running.waitForOutput("ready");
     running.child.kill("SIGTERM");
     expect((await running.ended).code).toBe(7);
     expect(await ran(job)).toMatchObject([{ state: "failed", attempt: 1 }]);
@@ -125,7 +125,7 @@ onRealEngine("holdfast run", (fixture) => {
     const job = fixture.name();
     const work = `trap "exit 0" TERM; echo ready; while :; do sleep 0.05; done`;
     const running = cli.start([...run(job), "--backoff", "10ms", "--", "sh", "-c", work]);
-    await running.says("ready");
+    await running.waitForOutput("ready");
     running.child.kill("SIGTERM");
     const err = expect.stringContaining("a signal stopped the command");
     expect(await running.ended).toMatchObject({ code: NOT_DONE, out: "ready\n", err });
@@ -161,7 +161,7 @@ onRealEngine("holdfast run", (fixture) => {
     const start = (occurrence: string, ...rest: string[]) =>
       cli.start([...run(job, occurrence), "--verbose", ...rest]);
     const first = start("1", "--", "sh", "-c", "echo ready; cat");
-    await first.says("ready");
+    await first.waitForOutput("ready");
     const same = start("1", "--", "echo", "ran").ended;
     const waits = start("1", "--when-running", "wait", "--", "echo", "ran").ended;
     const other = start("2", "--", "echo", "ran").ended;
@@ -181,7 +181,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await chosen).toMatchObject({ code: 9, out: "" });
     expect(await silenced).toMatchObject({ code: 0, out: "" });
     const { locks } = fixture.client();
-    await vi.waitFor(async () => expect((await locks.inspect(`cron:${job}`)).waiting).toBe(2), PATIENCE);
+    await vi.waitFor(async () => expect((await locks.inspect(`cron:${job}`)).waiting).toBe(2), WAIT_OPTIONS);
     first.child.stdin?.end();
     expect(await queues).toMatchObject({ code: 0, out: "ran\n" });
     expect(await waits).toMatchObject({

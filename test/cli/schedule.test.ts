@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { cronClient } from "../cron/client.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { commandLine } from "./cli.ts";
+import { setupCli } from "./cli.ts";
 
 /** Returns Node options that shift the process's clock to `time`. */
 function at(time: string): string {
@@ -10,7 +10,7 @@ function at(time: string): string {
 }
 
 onRealEngine("holdfast run with a cron schedule", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
   const start = (
     job: string,
     schedule: string,

@@ -9,14 +9,14 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
+import { clearBeforeRetry } from "../support/clear-before-retry.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { type CliProcess, commandLine } from "./cli.ts";
+import { type CliProcess, setupCli } from "./cli.ts";
 
 // Tests `holdfast serve`, which runs the lock service and dashboard on Node.
 
 const KEY = "operator-key-for-tests";
-const cli = commandLine();
+const cli = setupCli();
 /** Startup can be slow on a busy machine. CPU time is tested separately. */
 const PATIENCE = { timeout: 60_000, interval: 20 };
 vi.setConfig({ testTimeout: 120_000 });
@@ -48,7 +48,7 @@ const call = (url: string, key: string, body?: object) =>
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
 
-clearBeforeSecondTry(() => gateway);
+clearBeforeRetry(() => gateway);
 
 it("holdfast serve uses UPSTASH_REDIS_URL if HOLDFAST_API_KEY is set, and in-memory storage otherwise", async () => {
   const env = { UPSTASH_REDIS_URL: gateway.url, UPSTASH_REDIS_TOKEN: TOKEN };
@@ -143,7 +143,7 @@ it("holdfast serve uses less than 160 MB of memory under load", async () => {
   const program = fileURLToPath(new URL("../../dist/cli.js", import.meta.url));
   const service = cli.start(["serve", "--port", "0"], {
     env: { HOLDFAST_LOGS: "off", ...overRest() },
-    through: ([node = "", , ...words]) => [node, program, ...words],
+    wrapCommand: ([node = "", , ...words]) => [node, program, ...words],
   });
   const url = await ready(service);
   const names = Array.from({ length: 50 }, (_, i) => `${url}/v1/locks/small:${i}/acquire`);

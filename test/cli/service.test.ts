@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { KEY, type RunningService, startService } from "../client/service.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 // Tests the CLI against the lock service, using HOLDFAST_URL and HOLDFAST_API_KEY.
 
@@ -10,21 +10,24 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-const cli = commandLine();
+const cli = setupCli();
 const env = () => ({ HOLDFAST_URL: service.url, HOLDFAST_API_KEY: KEY });
 
 it("holdfast lock waits for a held lock and releases it on exit, through the lock service", async () => {
   const name = service.name();
   const held = cli.start(["lock", name, "--", "sh", "-c", "echo ready; cat"], { env: env() });
-  await held.says("ready");
+  await held.waitForOutput("ready");
   const waiting = cli.start(["lock", name, "--", "sh", "-c", "echo mine; exec sleep 30"], { env: env() });
-  await vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), PATIENCE);
+  await vi.waitFor(
+    async () => expect((await service.directLocks.inspect(name)).waiting).toBe(1),
+    WAIT_OPTIONS,
+  );
   held.child.stdin?.end();
   expect(await held.ended).toMatchObject({ code: 0, err: "" });
-  await waiting.says("mine");
+  await waiting.waitForOutput("mine");
   waiting.child.kill("SIGTERM");
   expect((await waiting.ended).code).toBe(143);
-  expect(await service.beside.inspect(name)).toMatchObject({ held: false, waiting: 0 });
+  expect(await service.directLocks.inspect(name)).toMatchObject({ held: false, waiting: 0 });
 });
 
 it("holdfast break records its reason in the service's history, and stops the holder's command", async () => {
@@ -32,7 +35,7 @@ it("holdfast break records its reason in the service's history, and stops the ho
   const held = cli.start(["lock", name, "--ttl", "4s", "--", "sh", "-c", "echo ready; exec sleep 30"], {
     env: env(),
   });
-  await held.says("ready");
+  await held.waitForOutput("ready");
   const broken = await cli.run(["break", name, "--reason", "its host is gone", "--yes"], { env: env() });
   expect(broken).toMatchObject({ code: 0, out: `Broken: "${name}".\n` });
   expect((await held.ended).code).toBe(75);
@@ -45,7 +48,7 @@ it("holdfast break records its reason in the service's history, and stops the ho
     expect(await told()).toContainEqual(
       expect.objectContaining({ type: "broken", reason: "its host is gone" }),
     );
-  }, PATIENCE);
+  }, WAIT_OPTIONS);
 });
 
 it("holdfast run runs an occurrence once through the lock service, and history lists its runs", async () => {

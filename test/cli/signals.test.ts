@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { describe, expect, it, vi } from "vitest";
 import { onRealEngine } from "../support/fixture.ts";
-import { type CliProcess, commandLine, PATIENCE } from "./cli.ts";
+import { type CliProcess, setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 const obeys = (signal: string) =>
   `trap "echo told; exit 5" ${signal}; echo ready; while :; do sleep 0.05; done`;
@@ -37,7 +37,7 @@ async function stop({ pid, ended }: CliProcess): Promise<{ code: number | null; 
 }
 
 onRealEngine("holdfast lock signal handling", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
   const look = (name: string) => fixture.client().locks.inspect(name);
 
   it("forwards signals to the command, exits with the command's exit code, and releases the lock", async () => {
@@ -45,7 +45,7 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
     const ends = signals.map(async (signal) => {
       const name = fixture.name();
       const held = cli.start(["lock", name, "--", "sh", "-c", obeys(signal)]);
-      await held.says("ready");
+      await held.waitForOutput("ready");
       held.child.kill(`SIG${signal}` as NodeJS.Signals);
       const { code, out } = await held.ended;
       return { signal, code, out, held: (await look(name)).held };
@@ -58,9 +58,9 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
   it("kills a command that is still running on the second SIGINT if there is no terminal", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--", "sh", "-c", STUBBORN]);
-    await held.says("pid");
+    await held.waitForOutput("pid");
     held.child.kill("SIGINT");
-    await held.says("told");
+    await held.waitForOutput("told");
     held.child.kill("SIGINT");
     expect((await held.ended).code).toBe(137);
     expect((await look(name)).held).toBe(false);
@@ -71,7 +71,7 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
     // The lease outlasts the test, so only the signal can end the wait.
     await fixture.client().locks.acquire(name, { ttlMs: 3_600_000 });
     const waiting = cli.start(["lock", name, "--", "echo", "ran"]);
-    await vi.waitFor(async () => expect((await look(name)).waiting).toBe(1), PATIENCE);
+    await vi.waitFor(async () => expect((await look(name)).waiting).toBe(1), WAIT_OPTIONS);
     waiting.child.kill("SIGTERM");
     expect(await waiting.ended).toMatchObject({ code: 143, out: "" });
     expect((await look(name)).waiting).toBe(0);
@@ -98,11 +98,11 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
     it("the command gets SIGTERM, and is killed before its lease expires", async () => {
       const name = fixture.name();
       const held = cli.start(["lock", name, "--ttl", "3s", "--grace", "500ms", "--", "sh", "-c", STUBBORN]);
-      await held.says("pid");
+      await held.waitForOutput("pid");
       const pid = pidIn(held.out());
       held.child.kill("SIGKILL");
-      await held.says("told");
-      await vi.waitFor(() => expect(runs(pid)).toBe(false), PATIENCE);
+      await held.waitForOutput("told");
+      await vi.waitFor(() => expect(runs(pid)).toBe(false), WAIT_OPTIONS);
       expect((await look(name)).held).toBe(true);
       await (await fixture.client().locks.acquire(name)).release();
     });
@@ -114,7 +114,7 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
         const starts = Array.from({ length: 5 }, () =>
           cli.start(["lock", fixture.name(), "--", "sh", "-c", work]),
         );
-        for (const held of starts) await held.says("told");
+        for (const held of starts) await held.waitForOutput("told");
       },
     );
   });
@@ -136,8 +136,10 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
       "exits and releases the lock on SIGTERM if the command includes %s",
       async (_what, work = "", ...options) => {
         const name = fixture.name();
-        const held = cli.start(["lock", name, ...options, "--", "sh", "-c", work], { through: asProcessOne });
-        await held.says("ready");
+        const held = cli.start(["lock", name, ...options, "--", "sh", "-c", work], {
+          wrapCommand: asProcessOne,
+        });
+        await held.waitForOutput("ready");
         expect(await stop(held)).toEqual({ code: 143, out: "ready\n" });
         expect((await look(name)).held).toBe(false);
       },

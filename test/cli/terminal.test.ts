@@ -4,7 +4,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { onceKeyOfRequest } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { commandLine, PATIENCE } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 const CTRL_C = "\u0003";
 const quoted = (word: string) => `'${word.replaceAll("'", `'\\''`)}'`;
@@ -27,7 +27,7 @@ function works(pid: number): boolean {
 }
 
 onRealEngine("the holdfast CLI in a terminal", (fixture) => {
-  const cli = commandLine(() => fixture.gateway);
+  const cli = setupCli(() => fixture.gateway);
   beforeEach(({ skip }) => skip(process.platform !== "linux", "needs script(1) and /proc of Linux"));
 
   describe("Ctrl-C has the same effect as without holdfast", () => {
@@ -40,12 +40,12 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
 
     it("a command that handles SIGINT receives exactly one per Ctrl-C", async () => {
       const held = cli.start(["lock", fixture.name(), "--", process.execPath, "-e", counts], {
-        through: atTerminal("exec holdfast"),
+        wrapCommand: atTerminal("exec holdfast"),
       });
-      await held.says("ready");
+      await held.waitForOutput("ready");
       for (const n of [1, 2, 3]) {
         held.child.stdin?.write(CTRL_C);
-        await held.says(`told ${n}`);
+        await held.waitForOutput(`told ${n}`);
       }
       held.child.stdin?.write("q\n");
       const { code, out } = await held.ended;
@@ -61,10 +61,10 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
       const { locks } = fixture.client();
       if (state === "held") await locks.acquire(name);
       const loop = cli.start([...command(name), "--", "sh", "-c", "echo ready; sleep 30"], {
-        through: atTerminal(`bash --norc -c 'for i in 1 2; do "$@"; echo next; done' bash holdfast`),
+        wrapCommand: atTerminal(`bash --norc -c 'for i in 1 2; do "$@"; echo next; done' bash holdfast`),
       });
-      if (state === "free") await loop.says("ready");
-      else await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), PATIENCE);
+      if (state === "free") await loop.waitForOutput("ready");
+      else await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), WAIT_OPTIONS);
       loop.child.stdin?.write(CTRL_C);
       const { code, out } = await loop.ended;
       expect([code, out]).toEqual([130, expect.not.stringContaining("next")]);
@@ -85,8 +85,10 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
       const name = fixture.name();
       // The outer shell exits immediately on the signal; the inner one takes longer.
       const inner = `trap "sleep 0.6; echo tidied; exit" INT TERM; echo ready; while :; do sleep 0.05; done`;
-      const held = cli.start(["lock", name, "--", "sh", "-c", `sh -c '${inner}'; echo next`], { through });
-      await held.says("ready");
+      const held = cli.start(["lock", name, "--", "sh", "-c", `sh -c '${inner}'; echo next`], {
+        wrapCommand: through,
+      });
+      await held.waitForOutput("ready");
       if (how === "Ctrl-C") held.child.stdin?.write(CTRL_C);
       else process.kill(Number(/ours (\d+)/.exec(held.out())?.[1]), "SIGTERM");
       const next = await fixture.client().locks.acquire(name);
@@ -100,8 +102,10 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const shown = await locks.acquire(name);
-    const asking = cli.start(["break", name, "--reason", "it hangs"], { through: atTerminal("holdfast") });
-    await asking.says("[y/N]");
+    const asking = cli.start(["break", name, "--reason", "it hangs"], {
+      wrapCommand: atTerminal("holdfast"),
+    });
+    await asking.waitForOutput("[y/N]");
     await shown.release();
     const next = await locks.acquire(name);
     asking.child.stdin?.write("y\n");
@@ -109,8 +113,8 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     expect((await locks.inspect(name)).lastFence).toBe(next.fence);
     expect((await locks.inspect(name)).held).toBe(true);
 
-    const again = cli.start(["break", name, "--reason", "it hangs"], { through: atTerminal("holdfast") });
-    await again.says("[y/N]");
+    const again = cli.start(["break", name, "--reason", "it hangs"], { wrapCommand: atTerminal("holdfast") });
+    await again.waitForOutput("[y/N]");
     again.child.stdin?.write("y\n");
     expect((await again.ended).out).toContain(`Broken: "${name}".`);
     expect((await locks.inspect(name)).held).toBe(false);
@@ -122,11 +126,11 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     const key = await onceKeyOfRequest("Bearer s3cret", requestKey);
     async function answer(typed: string, meanwhile?: () => Promise<unknown>) {
       const asking = cli.start(["break", "--forget-request", requestKey, "--reason", "refunded"], {
-        through: atTerminal("holdfast"),
+        wrapCommand: atTerminal("holdfast"),
       });
-      await asking.says("Caller");
+      await asking.waitForOutput("Caller");
       asking.child.stdin?.write("Bearer s3cret\n");
-      await asking.says("[y/N]");
+      await asking.waitForOutput("[y/N]");
       await meanwhile?.();
       asking.child.stdin?.write(typed);
       const { code, out } = await asking.ended;
@@ -154,9 +158,9 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
   ])("%s at the `break` confirmation prompt leaves the lock held", async (_key, pressed, exitCode) => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const asking = cli.start(["break", lease.name, "--reason", "it hangs"], {
-      through: atTerminal("holdfast"),
+      wrapCommand: atTerminal("holdfast"),
     });
-    await asking.says("[y/N]");
+    await asking.waitForOutput("[y/N]");
     asking.child.stdin?.write(pressed);
     const { code, out } = await asking.ended;
     expect([code, out]).toEqual([exitCode, expect.not.stringContaining("Error")]);
@@ -175,11 +179,11 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     const start = async (name: string) => {
       const held = cli.start(["lock", name, "--ttl", "3s", "--grace", "500ms", "--", "sh", "-c", tree], {
         // The shell keeps running, like an interactive one.
-        through: atTerminal(`sh -c 'echo ours $$; exec "$@"' sh holdfast; sleep 20`),
+        wrapCommand: atTerminal(`sh -c 'echo ours $$; exec "$@"' sh holdfast; sleep 20`),
       });
       const pidOf = async (what: string) => {
         const line = new RegExp(`${what} (\\d+)`);
-        await held.says(line);
+        await held.waitForOutput(line);
         return Number(line.exec(held.out())?.[1]);
       };
       const pids = [await pidOf("orphan"), await pidOf("session"), await pidOf("child")];
@@ -191,7 +195,7 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
       const { held, pids } = await start(name);
       expect(pids.map(works)).toEqual([true, true, true]);
       await fixture.client().locks.forceRelease(name);
-      await held.says("the lock was lost; the command exited with code");
+      await held.waitForOutput("the lock was lost; the command exited with code");
       expect(pids.map(works)).toEqual([false, false, false]);
       expect(held.out()).not.toContain("next step");
     });

@@ -10,23 +10,23 @@ test.each(["close", "releaseAll"] as const)(
     const [sent, kept] = [await client.acquire(service.name()), await client.acquire(service.name())];
     const adopted = service.client().client.adopt(sent.toJSON());
     await client[end]();
-    expect((await service.beside.inspect(kept.name)).held).toBe(false);
+    expect((await service.directLocks.inspect(kept.name)).held).toBe(false);
     expect(await adopted.extend()).toBeGreaterThan(0);
   },
 );
 
 test("close() releases a lease that the client has adopted", async () => {
   await using service = await startService();
-  const lease = await service.beside.acquire(service.name());
+  const lease = await service.directLocks.acquire(service.name());
   const { client } = service.client();
   client.adopt(lease.toJSON());
   await client.close();
-  expect((await service.beside.inspect(lease.name)).held).toBe(false);
+  expect((await service.directLocks.inspect(lease.name)).held).toBe(false);
 });
 
 test("an adopted lease gets its current mode from the service when it's extended", async () => {
   await using service = await startService();
-  const lock = service.beside.readWrite(service.name());
+  const lock = service.directLocks.readWrite(service.name());
   const lease = await lock.write.acquire();
   const adopted = service.client().client.adopt(lease.toJSON());
   await lock.downgrade(lease);
@@ -39,10 +39,12 @@ test("close() doesn't release a lease that another client adopted and downgraded
   const name = service.name();
   const { client } = service.client();
   const sent = await client.readWrite(name).write.acquire();
-  const adopted = await service.beside.readWrite(name).downgrade(service.beside.adopt(sent.toJSON()));
+  const adopted = await service.directLocks
+    .readWrite(name)
+    .downgrade(service.directLocks.adopt(sent.toJSON()));
   await sent.extend();
   await client.close();
-  expect(await service.beside.readWrite(name).write.tryAcquire()).toBeNull();
+  expect(await service.directLocks.readWrite(name).write.tryAcquire()).toBeNull();
   expect(await adopted.release()).toBe("released");
 });
 

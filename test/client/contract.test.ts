@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type ContractClients, enqueueBy } from "../../packages/dev/testing/contract/clients.ts";
+import { type ContractClients, createEnqueue } from "../../packages/dev/testing/contract/clients.ts";
 import { locksContract } from "../../packages/dev/testing/contract/store-contract.ts";
 import type { LocksOptions, Store } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";
@@ -19,7 +19,7 @@ afterAll(() => service?.[Symbol.asyncDispose]());
 
 describe("lock conformance tests through the lock service client", () => {
   const untilWaiting = (name: string, count: number) =>
-    vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(count), {
+    vi.waitFor(async () => expect((await service.directLocks.inspect(name)).waiting).toBe(count), {
       timeout: 10_000,
       interval: 10,
     });
@@ -37,7 +37,7 @@ describe("lock conformance tests through the lock service client", () => {
     },
     name: () => service.name(),
     untilWaiting,
-    enqueue: enqueueBy(untilWaiting),
+    enqueue: createEnqueue(untilWaiting),
   };
   locksContract(clients);
 });
@@ -61,7 +61,7 @@ describe("the lock service client implements the core Locks interface", () => {
     const first = await service.client().client.acquire(name);
     const { client, network } = service.client();
     const waiter = client.request(name, { waitMs: 15_000 }, () => {});
-    await vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), 5000);
+    await vi.waitFor(async () => expect((await service.directLocks.inspect(name)).waiting).toBe(1), 5000);
     const before = network.requests.length;
     await first.release();
     await waiter;
@@ -75,7 +75,7 @@ describe("the lock service client implements the core Locks interface", () => {
     void client.request(name, () => {});
     expect(left).toHaveLength(1);
     await Promise.all(left);
-    expect(await service.beside.inspect(name)).toMatchObject({ kind: "mutex", held: false });
+    expect(await service.directLocks.inspect(name)).toMatchObject({ kind: "mutex", held: false });
   });
 
   it("acquireAll() acquires, extends, and releases more locks than fit in one request", async () => {
@@ -83,9 +83,9 @@ describe("the lock service client implements the core Locks interface", () => {
     const long = Array.from({ length: 40 }, (_, i) => `${service.name()}-${i}-${"ü".repeat(400)}`);
     const many = await client.acquireAll(long, { ttlMs: 30_000 });
     expect(await many.extend(40_000)).toBeGreaterThan(30_000);
-    expect((await service.beside.inspect(long[39] ?? "")).held).toBe(true);
+    expect((await service.directLocks.inspect(long[39] ?? "")).held).toBe(true);
     expect(await many.release()).toBe("released");
-    expect((await service.beside.inspect(long[39] ?? "")).held).toBe(false);
+    expect((await service.directLocks.inspect(long[39] ?? "")).held).toBe(false);
   });
 
   it("a latch counts down and resolves wait() at zero", async () => {
@@ -103,7 +103,7 @@ describe("the lock service client implements the core Locks interface", () => {
     const suffix = service.name();
     for (const name of ["a/../b", "%2F", "ä?#&=+ ", "..%2f", "line\nbreak\r\0", '"{}"', "日本", "...", "𝕏"]) {
       const lease = await client.acquire(name + suffix, { ttlMs: 20_000 });
-      expect((await service.beside.inspect(name + suffix)).held).toBe(true);
+      expect((await service.directLocks.inspect(name + suffix)).held).toBe(true);
       expect(await lease.release()).toBe("released");
     }
     const before = network.requests.length;

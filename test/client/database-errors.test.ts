@@ -54,5 +54,5 @@ test("the convert route returns 409 kind-mismatch for a semaphore lease", async 
     mode: "shared",
   });
   expect(answer).toMatchObject({ status: 409, code: "kind-mismatch" });
-  expect((await service.beside.inspect(name)).used).toBe(3);
+  expect((await service.directLocks.inspect(name)).used).toBe(3);
 });

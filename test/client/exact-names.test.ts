@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
 
 // Tests the `holdfast_names` claim. Someone else holds each of these locks.
 
@@ -14,14 +14,14 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-async function call(rights: TokenRights, path: string, body?: object): Promise<Response> {
+async function call(rights: TokenPermissions, path: string, body?: object): Promise<Response> {
   const token = await signToken("ann", { scope, ...rights });
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const init = body && { method: "POST", body: JSON.stringify(body) };
   return fetch(`${service.url}/v1/${path}`, { headers, ...init });
 }
 
-it.each<[TokenRights, string[]]>([
+it.each<[TokenPermissions, string[]]>([
   [{ names: ["document:4"] }, ["document:4"]],
   [{ names: ["document:4", "document:7"], prefixes: [] }, ["document:4", "document:7"]],
   [{ names: ["document:4"], prefixes: ["document:team:"] }, ["document:4", "document:team:1"]],

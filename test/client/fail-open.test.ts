@@ -1,9 +1,15 @@
 import { expect, it, onTestFinished } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { Problem } from "../../packages/service/server/problem.ts";
-import { ALWAYS, captureWarnings, outcomeOf, QUOTA, STOPPED } from "../core/fail-open/support.ts";
+import {
+  ALWAYS,
+  captureWarnings,
+  outcomeOf,
+  QUOTA_ERROR,
+  RATE_LIMITED_ERRORS,
+} from "../core/fail-open/support.ts";
 import { serve } from "../support/serve.ts";
-import { untilWithinOneHour } from "../support/stall-tolerance.ts";
+import { waitPastHourBoundary } from "../support/stall-tolerance.ts";
 import { KEY, startService } from "./service.ts";
 
 captureWarnings();
@@ -32,7 +38,7 @@ it("lockedIfPossible uses the lock while the service is healthy", async () => {
   const service = await start();
   const { client } = service.client();
   expect(await outcomeOf(client, "free", PATIENT)).toBe("locked");
-  await using _holder = await service.beside.acquire("held");
+  await using _holder = await service.directLocks.acquire("held");
   expect(await outcomeOf(client, "held", { ...PATIENT, waitMs: 300 })).toBe("timeout");
 });
 
@@ -47,14 +53,16 @@ it.each([
   ["down", { action: "drop-request" }],
   ["unresponsive", { action: "hang" }],
   ["full", { action: "status", status: 400, error: "OOM command not allowed" }],
-  ["out of quota", { action: "status", status: 400, error: QUOTA }],
+  ["out of quota", { action: "status", status: 400, error: QUOTA_ERROR }],
 ] as const)("lockedIfPossible runs without a lease if the service's database is %s", async (_, fault) => {
   const service = await start();
   service.gateway.faults.inject({ ...fault, ...ALWAYS });
   expect(await outcomeOf(service.client().client, "name")).toBe("unlocked");
 });
 
-it.each(STOPPED.flatMap((error) => [200, 400, 403, 429].map((status) => [status, error] as const)))(
+it.each(
+  RATE_LIMITED_ERRORS.flatMap((error) => [200, 400, 403, 429].map((status) => [status, error] as const)),
+)(
   "lockedIfPossible runs without a lease if the service's database returns %i with %s",
   async (status, error) => {
     const service = await start();
@@ -91,7 +99,7 @@ it("lockedIfPossible rejects for a 401, a 403, or a failing getToken", async () 
 });
 
 it("lockedIfPossible rejects for a 429", async () => {
-  await untilWithinOneHour(20_000);
+  await waitPastHourBoundary(20_000);
   const client = await (await start()).clientWithKey({ rateLimit: { requests: 1, windowMs: 3_600_000 } });
   await client.acquire("name");
   expect(await outcomeOf(client, "name", PATIENT)).toBe("unavailable");

@@ -15,12 +15,12 @@ describe("the lock service client under network and service failures", () => {
   const retry = { minDelayMs: 5, maxDelayMs: 20 };
   const free = (name: string) =>
     vi.waitFor(async () => {
-      const { held, waiting } = await service.beside.inspect(name);
+      const { held, waiting } = await service.directLocks.inspect(name);
       expect([held, waiting]).toEqual([false, 0]);
     }, 5000);
 
   const untilWaiting = (name: string) =>
-    vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), 5000);
+    vi.waitFor(async () => expect((await service.directLocks.inspect(name)).waiting).toBe(1), 5000);
 
   it.each(["drop-request", "drop-reply", "duplicate"] as const)(
     "P3 acquire, extend, release, steal, and forceRelease each succeed despite a %s fault",
@@ -30,7 +30,7 @@ describe("the lock service client under network and service failures", () => {
       const each = { action, times: 1 } as const;
       network.fail(each);
       const lease = await client.acquire(name, { ttlMs: 20_000 });
-      expect((await service.beside.inspect(name)).holders).toMatchObject([{ fence: lease.fence }]);
+      expect((await service.directLocks.inspect(name)).holders).toMatchObject([{ fence: lease.fence }]);
       network.fail(each);
       expect(await lease.extend(30_000)).toBeGreaterThan(25_000);
       network.fail(each);
@@ -42,7 +42,7 @@ describe("the lock service client under network and service failures", () => {
       const next = waiter.client.acquire(name, { steal: true });
       expect((await next).fence).toBeGreaterThan(stuck.fence);
       // A retried request must not revoke the next holder's lease.
-      const holder = service.beside.acquire(name);
+      const holder = service.directLocks.acquire(name);
       await untilWaiting(name);
       network.fail(each);
       expect(await client.forceRelease(name)).toBe(true);
@@ -117,12 +117,12 @@ describe("the lock service client under network and service failures", () => {
     await expect(client.tryAcquire(name, { ttlMs: 60_000 })).rejects.toMatchObject({ code: "unavailable" });
     await vi.waitFor(() => expect(network.requests.length).toBe(2), 3000);
     await new Promise((resolve) => setTimeout(resolve, 700));
-    expect((await service.beside.inspect(name)).held).toBe(false);
+    expect((await service.directLocks.inspect(name)).held).toBe(false);
   });
 
   it("a waiter reopens a broken notification stream, and polls if it can't open one", async () => {
     const name = service.name();
-    const held = await service.beside.acquire(name, { ttlMs: 60_000 });
+    const held = await service.directLocks.acquire(name, { ttlMs: 60_000 });
     const isStream = (url: string) => url.endsWith("/v1/wake-ups");
     const cuts: (() => void)[] = [];
     const { client } = service.client({
@@ -151,7 +151,7 @@ describe("the lock service client under network and service failures", () => {
     const deaf = service.client({
       fetch: async (input, init) => (isStream(String(input)) ? Response.error() : fetch(input, init)),
     });
-    const again = await service.beside.acquire(name);
+    const again = await service.directLocks.acquire(name);
     const looking = deaf.client.acquire(name, { waitMs: 15_000 });
     await untilWaiting(name);
     await again.release();
@@ -200,15 +200,15 @@ describe("the lock service client under network and service failures", () => {
     const [name, other] = [service.name(), service.name()];
     const { client } = service.client();
     const lease = await client.acquire(name, { ttlMs: 60_000 });
-    const held = await service.beside.acquire(other, { ttlMs: 60_000 });
+    const held = await service.directLocks.acquire(other, { ttlMs: 60_000 });
     const latch = client.latch(service.name(), { count: 1 });
     const waits = Promise.allSettled([client.acquire(other, { waitMs: 60_000 }), latch.wait()]);
     await untilWaiting(other);
     void client.close();
     await client.close();
     expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "taken" });
-    expect((await service.beside.inspect(name)).held).toBe(false);
-    expect((await service.beside.inspect(other)).waiting).toBe(0);
+    expect((await service.directLocks.inspect(name)).held).toBe(false);
+    expect((await service.directLocks.inspect(other)).waiting).toBe(0);
     const later = await Promise.allSettled([client.acquire(name), client.inspect(name), latch.countDown()]);
     for (const ended of [...(await waits), ...later])
       expect(ended).toMatchObject({ status: "rejected", reason: { code: "invalid-argument" } });
@@ -225,7 +225,7 @@ describe("the lock service client under network and service failures", () => {
     await client.releaseAll();
     expect(lease.signal.aborted).toBe(true);
     for (const one of [name, `${name}-2`, other])
-      expect((await service.beside.inspect(one)).held).toBe(false);
+      expect((await service.directLocks.inspect(one)).held).toBe(false);
     expect(await (await client.acquire(name)).release()).toBe("released");
   });
 });

@@ -22,28 +22,28 @@ async function request(path: string, body?: object) {
 async function afterWaiting<T>(
   name: string,
   wait: () => Promise<T>,
-  hold = () => service.beside.acquire(name),
+  hold = () => service.directLocks.acquire(name),
 ) {
   const holder = await hold();
   const waiting = wait();
-  await vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), SOON);
+  await vi.waitFor(async () => expect((await service.directLocks.inspect(name)).waiting).toBe(1), SOON);
   await holder.release();
   return waiting;
 }
 
 async function expectWholeLease(name: string): Promise<void> {
-  const { holders } = await service.beside.inspect(name);
+  const { holders } = await service.directLocks.inspect(name);
   expect(holders).toHaveLength(1);
   expect((holders[0]?.expiresAt ?? 0) - Date.now()).toBeGreaterThan(ttlMs - 30_000);
 }
 
 describe("an HTTP acquire request that waited in the queue", () => {
   it.each([
-    [{ kind: "mutex" }, (name: string) => service.beside.acquire(name)],
-    [{ kind: "read" }, (name: string) => service.beside.readWrite(name).write.acquire()],
+    [{ kind: "mutex" }, (name: string) => service.directLocks.acquire(name)],
+    [{ kind: "read" }, (name: string) => service.directLocks.readWrite(name).write.acquire()],
     [
       { kind: "semaphore", permits: 1 },
-      (name: string) => service.beside.semaphore(name, { permits: 1 }).acquire(),
+      (name: string) => service.directLocks.semaphore(name, { permits: 1 }).acquire(),
     ],
   ])("gets the full TTL and keeps the caller's owner token for %j", async (kind, lock) => {
     const name = service.name();

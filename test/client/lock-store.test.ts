@@ -76,7 +76,7 @@ it("release() cancels a pending takeOver(), so the current holder keeps the lock
   const released = store.release();
   isOffline = false;
   await Promise.all([released, takingOver]);
-  expect((await service.beside.inspect(name)).holders).toMatchObject([{ fence: anns.fence }]);
+  expect((await service.directLocks.inspect(name)).holders).toMatchObject([{ fence: anns.fence }]);
 });
 
 it("two concurrent takeOver() calls send one takeover request", async () => {

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { modulesOf } from "../docs/page-modules.ts";
+import { writePageModules } from "../docs/page-modules.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
@@ -13,7 +13,7 @@ import { startWorkerd } from "../support/workerd.ts";
 const TOKEN = "binding-token";
 const KEY = "an-api-key-for-the-service-binding-test";
 const SOON = { timeout: 30_000 };
-const { path } = modulesOf(["docs/guides/service/client.md"]);
+const { path } = writePageModules(["docs/guides/service/client.md"]);
 
 let gateway: Gateway;
 let callerCode: string;

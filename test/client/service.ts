@@ -4,7 +4,7 @@ import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type Client, type ClientOptions, createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
-import { ifTryFails } from "../support/attempts.ts";
+import { onAttemptFailure } from "../support/attempts.ts";
 import { serve } from "../support/serve.ts";
 
 export const REDIS_TOKEN = "redis-token";
@@ -12,7 +12,7 @@ export const KEY = "operator-key-for-tests";
 
 export type RunningService = Awaited<ReturnType<typeof startService>>;
 
-let names = 0;
+let nameCounter = 0;
 
 /** Starts the lock service over HTTP on a loopback port, with a gateway and a real engine. */
 export async function startService(options: Partial<LockServiceOptions> = {}) {
@@ -20,12 +20,12 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
   const redis = { url: gateway.url, token: REDIS_TOKEN };
   const app = lockService({ redis, operatorKey: KEY, history: false, ...options });
   const { url, stop } = await serve(getRequestListener(app.fetch));
-  const made = new Set<Client>();
+  const clients = new Set<Client>();
   return {
     url,
     gateway,
     /** Accesses the same locks directly in the database, bypassing the service. */
-    beside: createLocks({ store: restStore(redis) }),
+    directLocks: createLocks({ store: restStore(redis) }),
     /** Creates a client whose `fetch` supports fault injection. */
     client({ onEvent, fetch, ...options }: Partial<ClientOptions> = {}) {
       const network = faultyFetch(fetch);
@@ -42,17 +42,17 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
           onEvent?.(event);
         },
       });
-      made.add(client);
-      ifTryFails(() => {
-        made.delete(client);
+      clients.add(client);
+      onAttemptFailure(() => {
+        clients.delete(client);
         // Injected faults may still be active and prevent the release.
         client.close().catch(() => {});
       });
       return { client, events, network };
     },
-    name: () => `client-${++names}`,
+    name: () => `client-${++nameCounter}`,
     async [Symbol.asyncDispose]() {
-      await Promise.all([...made].map((client) => client[Symbol.asyncDispose]()));
+      await Promise.all([...clients].map((client) => client[Symbol.asyncDispose]()));
       await stop();
       await gateway.close();
     },

@@ -41,8 +41,8 @@ it.each([
   expect(hook.getSnapshot().holder).toBeUndefined();
   expect(watched).toMatchObject([{ status: "unknown", holders: [], waiters: [] }]);
   await closed;
-  expect((await service.beside.inspect(own)).holders).toEqual([]);
-  expect((await service.beside.inspect(awaited)).waiting).toBe(0);
+  expect((await service.directLocks.inspect(own)).holders).toEqual([]);
+  expect((await service.directLocks.inspect(awaited)).waiting).toBe(0);
 });
 
 it("close({ until }) keeps a running callback's lock until the callback returns", async () => {
@@ -54,7 +54,7 @@ it("close({ until }) keeps a running callback's lock until the callback returns"
     expect(lease.signal.aborted).toBe(true);
   });
   await closed;
-  expect((await service.beside.inspect(name)).holders).toEqual([]);
+  expect((await service.directLocks.inspect(name)).holders).toEqual([]);
 });
 
 it("a closed client rejects calls and sends no requests, even for reads", async () => {
@@ -114,5 +114,5 @@ it("close() releases a lease even if the client has no token yet", async () => {
   const ann = clientOf("ann");
   ann.adopt(handedOver);
   await ann.close();
-  expect((await service.beside.inspect(name)).holders).toEqual([]);
+  expect((await service.directLocks.inspect(name)).holders).toEqual([]);
 });

@@ -14,7 +14,7 @@ export const ISSUER: JwtIssuer = {
   clockToleranceS: 0,
 };
 
-export interface TokenRights {
+export interface TokenPermissions {
   readonly issuer?: string;
   readonly scope?: string;
   readonly prefixes?: readonly string[];
@@ -22,14 +22,14 @@ export interface TokenRights {
   readonly seconds?: number;
 }
 
-export function signToken(user: string, rights: TokenRights = {}): Promise<string> {
+export function signToken(user: string, permissions: TokenPermissions = {}): Promise<string> {
   const {
     issuer = ISSUER.issuer,
     scope = "locks:acquire locks:read",
     prefixes,
     names,
     seconds = 600,
-  } = rights;
+  } = permissions;
   return new SignJWT({ scope, holdfast_prefixes: prefixes, holdfast_names: names })
     .setProtectedHeader({ alg: "HS256" })
     .setIssuer(issuer)

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { isHeldBy } from "../../packages/sdk/client/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
 
 // Tests user identities and token permissions. Neither needs history, so it's disabled.
 
@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-const clientOf = (user: string, rights?: TokenRights) =>
+const clientOf = (user: string, rights?: TokenPermissions) =>
   service.client({ getToken: () => signToken(user, rights) }).client;
 
 function call(token: string, method: string, path: string, body?: object): Promise<Response> {

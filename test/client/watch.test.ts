@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type Client, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
 
 /** Shorter than the service's 15 s polling interval. */
 const AT_ONCE = { timeout: 10_000, interval: 20 };
@@ -12,8 +12,11 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-const clientOf = (user: string, rights?: TokenRights, fetch: typeof globalThis.fetch = globalThis.fetch) =>
-  service.client({ getToken: () => signToken(user, rights), fetch }).client;
+const clientOf = (
+  user: string,
+  rights?: TokenPermissions,
+  fetch: typeof globalThis.fetch = globalThis.fetch,
+) => service.client({ getToken: () => signToken(user, rights), fetch }).client;
 
 function watch(client: Client, names: readonly string[]) {
   let latest: readonly WatchedLock[] = [];

@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import Facade from "../../packages/sdk/compat/redlock-4/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
-import { besideRedis, type Side } from "../support/shared-redis.ts";
+import { describeWithSharedRedis, type SharedRedis } from "../support/shared-redis.ts";
 
 interface Options {
   readonly retryCount?: number;
@@ -15,21 +15,21 @@ interface Options {
 const packages = {
   original: {
     Redlock: Original,
-    make: (side: Side, options?: Options) => new Original([side.redis()], options),
+    make: (side: SharedRedis, options?: Options) => new Original([side.redis()], options),
   },
   facade: {
     Redlock: Facade,
-    make: (side: Side, options?: Options) => new Facade([side.store()], options),
+    make: (side: SharedRedis, options?: Options) => new Facade([side.store()], options),
   },
   "facade over ioredis": {
     Redlock: Facade,
-    make: (side: Side, options?: Options) => new Facade([ioredisStore(side.redis())], options),
+    make: (side: SharedRedis, options?: Options) => new Facade([ioredisStore(side.redis())], options),
   },
 };
 
 const once = { retryCount: 0 };
 
-besideRedis("compatibility with redlock 4", (side) => {
+describeWithSharedRedis("compatibility with redlock 4", (side) => {
   describe.each(Object.entries(packages))("%s", (_, { Redlock, make }) => {
     it("accepts a numeric resource, and keeps retrying if retryCount is Infinity", async () => {
       const id = Math.floor(Math.random() * 1e12);

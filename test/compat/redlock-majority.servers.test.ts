@@ -4,17 +4,17 @@ import Original from "redlock";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import Facade, { type ExecutionError, type Settings } from "../../packages/sdk/compat/redlock/index.ts";
 import { gate } from "../support/event-order.ts";
-import { besideRedis, type Side, startSide } from "../support/shared-redis.ts";
+import { describeWithSharedRedis, type SharedRedis, startSharedRedis } from "../support/shared-redis.ts";
 
 const quick = { retryCount: 0 };
 
-besideRedis("redlock over three servers", (first) => {
-  const [second, third] = [startSide(), startSide()];
+describeWithSharedRedis("redlock over three servers", (first) => {
+  const [second, third] = [startSharedRedis(), startSharedRedis()];
   const sides = [first, second, third];
-  const stores = (some: readonly Side[]) => some.map((side) => side.store());
+  const stores = (some: readonly SharedRedis[]) => some.map((side) => side.store());
   const facade = (settings?: Partial<Settings>) => new Facade(stores(sides), settings);
   /** Creates the replacement on the given servers, without retries. */
-  const on = (...some: Side[]) => new Facade(stores(some), quick);
+  const on = (...some: SharedRedis[]) => new Facade(stores(some), quick);
   const original = (settings?: Partial<Settings>) =>
     new Original(
       sides.map((side) => side.redis()),

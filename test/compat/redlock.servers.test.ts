@@ -6,26 +6,26 @@ import Facade, * as facade from "../../packages/sdk/compat/redlock/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { gate } from "../support/event-order.ts";
-import { besideRedis, type Side } from "../support/shared-redis.ts";
+import { describeWithSharedRedis, type SharedRedis } from "../support/shared-redis.ts";
 
 type Settings = Partial<facade.Settings>;
 
 const packages = {
   original: {
     ...original,
-    make: (side: Side, settings?: Settings) => new Original([side.redis()], settings),
+    make: (side: SharedRedis, settings?: Settings) => new Original([side.redis()], settings),
   },
   facade: {
     ...facade,
-    make: (side: Side, settings?: Settings) => new Facade([side.store()], settings),
+    make: (side: SharedRedis, settings?: Settings) => new Facade([side.store()], settings),
   },
   "facade over ioredis": {
     ...facade,
-    make: (side: Side, settings?: Settings) => new Facade([ioredisStore(side.redis())], settings),
+    make: (side: SharedRedis, settings?: Settings) => new Facade([ioredisStore(side.redis())], settings),
   },
 };
 
-besideRedis("compatibility with redlock 5", (side) => {
+describeWithSharedRedis("compatibility with redlock 5", (side) => {
   describe.each(Object.entries(packages))("%s", (_, { make, ExecutionError, ResourceLockedError }) => {
     const something = () => new Promise((resolve) => setTimeout(resolve, 5));
 

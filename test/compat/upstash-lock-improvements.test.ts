@@ -6,7 +6,7 @@ import { Lock, type LockSource } from "../../packages/sdk/compat/upstash-lock/in
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { about } from "../support/keys.ts";
+import { matchesLock } from "../support/keys.ts";
 
 const once = { attempts: 1, delay: 1 };
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
@@ -19,7 +19,7 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
 
   it("P3 acquire() succeeds if its first reply is lost, and the lock can be released", async () => {
     const id = f.name();
-    f.gateway.faults.inject({ action: "drop-reply", when: about(id) });
+    f.gateway.faults.inject({ action: "drop-reply", when: matchesLock(id) });
     const lock = lockOf(id);
     expect(await lock.acquire()).toBe(true);
     expect(await lock.release()).toBe(true);
@@ -30,7 +30,11 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
     const id = f.name();
     const lock = lockOf(id);
     const away = async (work: () => Promise<boolean>) => {
-      f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: about(id) });
+      f.gateway.faults.inject({
+        action: "drop-request",
+        times: Number.POSITIVE_INFINITY,
+        when: matchesLock(id),
+      });
       const back = pause(2000).then(() => f.gateway.faults.clear());
       expect(await work()).toBe(true);
       await back;
@@ -45,7 +49,7 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
     const lock = lockOf(id);
     await lock.acquire();
     expect(await lock.extend(1500)).toBe(true);
-    f.gateway.faults.inject({ action: "drop-reply", when: about(id) });
+    f.gateway.faults.inject({ action: "drop-reply", when: matchesLock(id) });
     expect(await lock.extend(20_000)).toBe(true);
     const leftMs = (await endOf(id)) - Date.now();
     expect(leftMs).toBeGreaterThan(30_000);
@@ -110,7 +114,11 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
       redis: restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }),
     });
     await lock.acquire();
-    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: about(id) });
+    f.gateway.faults.inject({
+      action: "drop-request",
+      times: Number.POSITIVE_INFINITY,
+      when: matchesLock(id),
+    });
     await expect(lock.release()).rejects.toMatchObject({ code: "unavailable" });
     expect([await lock.getStatus(), await lock.extend(1000)]).toEqual(["FREE", false]);
     f.gateway.faults.clear();

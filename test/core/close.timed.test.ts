@@ -8,7 +8,7 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
-import { named } from "../properties/calls.ts";
+import { namedLockCalls } from "../properties/calls.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { restOptions } from "./waiting/queue.ts";
 
@@ -88,16 +88,15 @@ onEveryEngine("locks.close()", (f) => {
     expect([await lease.release(), (await inspect(name)).held]).toEqual(["released", false]);
   });
 
-  it.each(Object.entries({ ...named, list: (locks: Locks, prefix: string) => locks.list({ prefix }) }))(
-    "makes later calls of %s reject without a request",
-    async (_, call) => {
-      const { locks, network } = f.client();
-      await locks.close();
-      await locks.close();
-      await expect(call(locks, f.name())).rejects.toMatchObject(closed);
-      expect(network.requests).toEqual([]);
-    },
-  );
+  it.each(
+    Object.entries({ ...namedLockCalls, list: (locks: Locks, prefix: string) => locks.list({ prefix }) }),
+  )("makes later calls of %s reject without a request", async (_, call) => {
+    const { locks, network } = f.client();
+    await locks.close();
+    await locks.close();
+    await expect(call(locks, f.name())).rejects.toMatchObject(closed);
+    expect(network.requests).toEqual([]);
+  });
 
   it("rejects with unavailable within 4.5 seconds if the store doesn't respond", async () => {
     const { locks, network } = await f.warmClient();

@@ -1,6 +1,6 @@
 import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { connected } from "../../packages/cli/connect.ts";
+import { withConnection } from "../../packages/cli/connect.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce, storeCommands } from "../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../packages/sdk/cron/platforms/index.ts";
@@ -102,7 +102,7 @@ onEveryEngine("configuration from environment variables", (f) => {
     setVariables(env);
     await createLocks().request(name, async () => {
       expect(await isHeld("shop", name)).toBe(true);
-      expect(await connected({}, ({ locks }) => locks.tryAcquire(name))).toBeNull();
+      expect(await withConnection({}, ({ locks }) => locks.tryAcquire(name))).toBeNull();
     });
     expect(optionsFromVariables(env)).toMatchObject({
       redis: { url: f.gateway.url, token: TOKEN },

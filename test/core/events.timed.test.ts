@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { emitter } from "../../packages/sdk/core/events.ts";
 import { type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { about } from "../support/keys.ts";
+import { matchesLock } from "../support/keys.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 
 const PATIENCE = { timeout: 10_000, interval: 10 };
@@ -154,7 +154,7 @@ onEveryEngine("events", (f) => {
     const client = f.client({ timeoutMs: 60 });
     const name = f.name();
     const started = performance.now();
-    f.gateway.faults.inject({ action: "hang", times: 4, when: about(name) });
+    f.gateway.faults.inject({ action: "hang", times: 4, when: matchesLock(name) });
     await expect(client.locks.tryAcquire(name)).rejects.toMatchObject({ code: "unavailable" });
 
     const retry = { type: "retried", names: [name], during: "acquire", reason: "timeout" };
@@ -172,7 +172,7 @@ onEveryEngine("events", (f) => {
     });
     const name = f.name();
     const lease = await client.locks.acquire(name, { ttlMs: 5000 });
-    f.gateway.faults.inject({ action: "drop-request", times: 2, when: about(name) });
+    f.gateway.faults.inject({ action: "drop-request", times: 2, when: matchesLock(name) });
     await expect(lease.extend()).rejects.toMatchObject({ code: "unavailable" });
     await expect(lease.release()).rejects.toMatchObject({ code: "unavailable" });
     expect(of(client, "unknown").map(({ during }) => during)).toEqual(["extend", "release"]);

@@ -6,7 +6,7 @@ import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ALWAYS, sleep } from "./fail-open/support.ts";
-import { heldName, polling, untilWaiting } from "./waiting/queue.ts";
+import { createHeldLock, polling, untilWaiting } from "./waiting/queue.ts";
 
 type Wait = (locks: Locks, name: string) => Promise<unknown>;
 
@@ -33,7 +33,7 @@ const codeOf = (wait: Promise<unknown>): Promise<unknown> => wait.catch((error) 
 onEveryEngine("waiting for a busy lock", (fixture) => {
   describe.each(FAULTS)("if the database %s", (_, fault) => {
     it.each(Object.entries(WAITS))("%s rejects with unavailable", async (_, wait) => {
-      const { name } = await heldName(fixture);
+      const { name } = await createHeldLock(fixture);
       const { locks, network } = fixture.client();
       const code = codeOf(wait(locks, name));
       await untilWaiting(fixture, name, 1);
@@ -42,7 +42,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
     });
 
     it("all 100 waiters of one client reject with unavailable when waitMs ends", async () => {
-      const { name } = await heldName(fixture);
+      const { name } = await createHeldLock(fixture);
       const { locks, network } = fixture.client();
       const started = performance.now();
       const codes = Promise.all(Array.from({ length: 100 }, () => codeOf(locks.acquire(name))));
@@ -66,7 +66,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
       ["only during the last poll", 9800, 10_000],
       ["mid-wait and ends before waitMs", 2000, 8000],
     ])("100 waiters reject with timeout if the outage occurs %s", async (_, fromMs, untilMs) => {
-      const { name } = await heldName(fixture);
+      const { name } = await createHeldLock(fixture);
       const { locks, network } = fixture.client();
       const codes = Promise.all(Array.from({ length: 100 }, () => codeOf(locks.acquire(name))));
       await sleep(fromMs);
@@ -78,7 +78,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
     });
 
     it("a waiter rejects with timeout, not unavailable, if the outage affects only another lock", async () => {
-      const [down, up] = [await heldName(fixture), await heldName(fixture)];
+      const [down, up] = [await createHeldLock(fixture), await createHeldLock(fixture)];
       const { locks, network } = fixture.client();
       const codes = Promise.all([down, up].map(({ name }) => codeOf(locks.acquire(name))));
       await untilWaiting(fixture, down.name, 1);
@@ -96,7 +96,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
   });
 
   it("rejects with timeout if a slow database drops one request at any point in the wait", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const codes = Array.from({ length: 16 }, async (_, i) => {
       const { locks, network } = polling(fixture);
       const lostAt = performance.now() + 2000 + 500 * i;
@@ -108,7 +108,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
   });
 
   it("rejects with timeout if only the last poll hangs, even if another call saw an earlier outage", async () => {
-    const [{ name }, other] = [await heldName(fixture), await heldName(fixture)];
+    const [{ name }, other] = [await createHeldLock(fixture), await createHeldLock(fixture)];
     const { locks, network } = fixture.client();
     for (let i = 0; i < 3; i++) void codeOf(fixture.client().locks.acquire(name, { waitMs: 11_000 }));
     await untilWaiting(fixture, name, 3);
@@ -124,7 +124,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
   });
 
   it("rejects with timeout if responses slow to 1,200 ms late in the wait", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const codes = Array.from({ length: 16 }, (_, i) => {
       const { locks, network } = polling(fixture);
       const slowAt = performance.now() + 6000 + 200 * i;
@@ -140,7 +140,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
   });
 
   it.each([400, 900, 1500])("rejects with timeout if every response takes %i ms", async (delayMs) => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const codes: Promise<unknown>[] = [];
     for (let waitMs = 2000; waitMs < 6000; waitMs += 250) {
       const { locks, network } = polling(fixture);

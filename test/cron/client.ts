@@ -15,21 +15,21 @@ import {
   createOnce,
   type JobStatus,
 } from "../../packages/sdk/cron/index.ts";
-import { ifTryFails } from "../support/attempts.ts";
+import { onAttemptFailure } from "../support/attempts.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
 
 /** Creates a client with its own connection to the gateway, like a separate process. */
-export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {
+export function cronClient(fixture: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {
   const { clock = systemClock, ...rest } = options;
   const events: CronEvent[] = [];
   const network = faultyFetch();
-  const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch, clock });
-  const given = { store, clock, onEvent: (event: CronEvent) => void events.push(event), ...rest };
-  ifTryFails(() => disconnect(network));
+  const store = restStore({ url: fixture.gateway.url, token: TOKEN, fetch: network.fetch, clock });
+  const sharedOptions = { store, clock, onEvent: (event: CronEvent) => void events.push(event), ...rest };
+  onAttemptFailure(() => disconnect(network));
   return {
-    cron: createCron(given),
-    once: createOnce(given),
+    cron: createCron(sharedOptions),
+    once: createOnce(sharedOptions),
     events,
     network,
     /** Blocks all subsequent requests and responses. */
@@ -38,24 +38,24 @@ export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store
 }
 
 /** Matches requests that run `script`. */
-export function running(script: Script): NonNullable<FetchFault["when"]> {
+export function runsScript(script: Script): NonNullable<FetchFault["when"]> {
   return (commands) =>
     commands.some(
-      ([, what = ""]) =>
-        [script.digest, script.keyLockingDigest].includes(what) || what.endsWith(script.source),
+      ([, scriptArg = ""]) =>
+        [script.digest, script.keyLockingDigest].includes(scriptArg) || scriptArg.endsWith(script.source),
     );
 }
 
 /**
  * Matches requests that can start an attempt: a combined acquire and begin, or a `begin` with a nonzero fencing token.
  */
-export const BEGIN: NonNullable<FetchFault["when"]> = (commands, count) =>
-  running(acquireAndBeginJobScript)(commands, count) ||
-  (running(beginScript)(commands, count) && commands.some((words) => words[3 + Number(words[2])] !== "0"));
-export const FINISH: NonNullable<FetchFault["when"]> = (commands, count) =>
-  running(finishAndReleaseJobScript)(commands, count) || running(finishScript)(commands, count);
+export const isBeginRequest: NonNullable<FetchFault["when"]> = (commands, count) =>
+  runsScript(acquireAndBeginJobScript)(commands, count) ||
+  (runsScript(beginScript)(commands, count) && commands.some((args) => args[3 + Number(args[2])] !== "0"));
+export const isFinishRequest: NonNullable<FetchFault["when"]> = (commands, count) =>
+  runsScript(finishAndReleaseJobScript)(commands, count) || runsScript(finishScript)(commands, count);
 
-export function fails(text: string): () => never {
+export function throwing(text: string): () => never {
   return () => {
     throw new Error(text);
   };
@@ -69,9 +69,9 @@ export async function startRun<T>(cron: Cron, options: CronRunOptions, result?: 
     await ended.opened;
     return result;
   });
-  ifTryFails(ended.open);
-  const early = await Promise.race([began.opened, outcome]);
-  if (early) throw new Error(`the run did not begin: ${JSON.stringify(early)}`);
+  onAttemptFailure(ended.open);
+  const earlyOutcome = await Promise.race([began.opened, outcome]);
+  if (earlyOutcome) throw new Error(`the run did not begin: ${JSON.stringify(earlyOutcome)}`);
   // The race marked `outcome` as handled. Return a new promise so unexpected rejections are still reported.
   return { outcome: outcome.then(), end: ended.open };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { type CronRunOptions, createCron } from "../../packages/sdk/cron/index.ts";
-import { versionsDiffer } from "../../packages/sdk/stores/durable-object/protocol.ts";
+import { versionMismatchError } from "../../packages/sdk/stores/durable-object/protocol.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 const CARRIED = ["acquire-and-begin-job", "finish-and-release-job"];
@@ -46,7 +46,7 @@ describe("cron.run with combined lock and job commands", () => {
 });
 
 describe("cron.run's fallback to separate lock and job commands", () => {
-  const unknown = versionsDiffer("the Worker", "its Durable Object");
+  const unknown = versionMismatchError("the Worker", "its Durable Object");
 
   it("applies if attempts is 1, but not if it's 2", async () => {
     expect(await commandsOfRun(memoryStore(), { attempts: 1 })).toEqual(SEPARATE);

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { CronRunOptions } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { cronClient, fails, startRun } from "./client.ts";
+import { cronClient, startRun, throwing } from "./client.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -10,7 +10,7 @@ onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
 
   it.each([
     ["has succeeded", () => {}],
-    ["has used all its attempts", fails("broken")],
+    ["has used all its attempts", throwing("broken")],
   ])("a duplicate of an occurrence that %s doesn't block a new occurrence", async (_, fn) => {
     const options = { job: f.name(), occurrence: "old", attempts: 1, throwOnFailure: false };
     await run(options, fn);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { gate } from "../support/event-order.ts";
-import { movableClock, onEveryEngine } from "../support/fixture.ts";
-import { BEGIN, cronClient, FINISH, fails, startRun } from "./client.ts";
+import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
+import { cronClient, isBeginRequest, isFinishRequest, startRun, throwing } from "./client.ts";
 
 const occurrence = "2026-11-21T02:00:00Z";
 
@@ -18,7 +18,7 @@ onEveryEngine("cron.run under faults", (f) => {
     async (_, fault) => {
       const job = f.name();
       const { cron, network } = cronClient(f);
-      for (const when of [BEGIN, FINISH]) network.fail({ ...fault, when });
+      for (const when of [isBeginRequest, isFinishRequest]) network.fail({ ...fault, when });
       const fn = vi.fn(() => "done");
       const ran = { outcome: "ran", attempt: 1, recorded: true };
       expect(await cron.run({ job, occurrence }, fn)).toMatchObject(ran);
@@ -39,14 +39,14 @@ onEveryEngine("cron.run under faults", (f) => {
       const job = f.name();
       const work: Promise<unknown>[] = [];
       const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-      network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: BEGIN });
+      network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: isBeginRequest });
       const fn = vi.fn(() => "done");
       const run = () => cron.run({ job, occurrence, attempts, ttlMs: 3000 }, fn);
       await expect(run()).rejects.toMatchObject({ code: "unavailable" });
       expect(fn).not.toHaveBeenCalled();
       await Promise.all(work);
       // Deliver the begin request after it was withdrawn.
-      const late = network.requests.find(({ commands }) => BEGIN(commands, 0));
+      const late = network.requests.find(({ commands }) => isBeginRequest(commands, 0));
       network.clear();
       await f.deliver(late as NonNullable<typeof late>);
       expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
@@ -60,7 +60,12 @@ onEveryEngine("cron.run under faults", (f) => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
     const run = cron.run({ ...options, occurrence, ttlMs: 3000, backoff: { firstMs: 1 } }, () => {
-      network.fail({ action: "status", afterExecuting: true, times: Number.POSITIVE_INFINITY, when: BEGIN });
+      network.fail({
+        action: "status",
+        afterExecuting: true,
+        times: Number.POSITIVE_INFINITY,
+        when: isBeginRequest,
+      });
       throw new Error("disk full");
     });
     await expect(run).rejects.toThrow("disk full");
@@ -72,7 +77,7 @@ onEveryEngine("cron.run under faults", (f) => {
   it("ignores delayed duplicates of begin and finish requests", async () => {
     const job = f.name();
     const [first, second] = [cronClient(f), cronClient(f)];
-    await expect(first.cron.run({ job, occurrence }, fails("first"))).rejects.toThrow("first");
+    await expect(first.cron.run({ job, occurrence }, throwing("first"))).rejects.toThrow("first");
     await second.cron.run({ job, occurrence }, () => "second");
     const state = async () => [
       await second.cron.look(job, occurrence),
@@ -80,7 +85,8 @@ onEveryEngine("cron.run under faults", (f) => {
     ];
     const before = await state();
     for (const request of [...first.network.requests, ...second.network.requests])
-      if (BEGIN(request.commands, 0) || FINISH(request.commands, 0)) await f.deliver(request);
+      if (isBeginRequest(request.commands, 0) || isFinishRequest(request.commands, 0))
+        await f.deliver(request);
     expect(await state()).toEqual(before);
   });
 
@@ -89,7 +95,12 @@ onEveryEngine("cron.run under faults", (f) => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
     await cron.run({ job: f.name(), occurrence }, () => "loads the scripts");
-    network.fail({ action: "delay-reply", delayMs: 1500, times: Number.POSITIVE_INFINITY, when: BEGIN });
+    network.fail({
+      action: "delay-reply",
+      delayMs: 1500,
+      times: Number.POSITIVE_INFINITY,
+      when: isBeginRequest,
+    });
     const fn = vi.fn();
     await expect(cron.run({ job, occurrence, ttlMs: 1000 }, fn)).rejects.toMatchObject({
       code: "unavailable",
@@ -101,16 +112,16 @@ onEveryEngine("cron.run under faults", (f) => {
 
   it("doesn't run the job or use an attempt if the lease expires during a separate begin request", async () => {
     const job = f.name();
-    const clock = movableClock();
+    const clock = adjustableClock();
     const work: Promise<unknown>[] = [];
     const { locks } = f.client({ clock });
     const { cron, network } = cronClient(f, { clock, locks, waitUntil: (one) => void work.push(one) });
-    network.fail({ action: "delay-reply", delayMs: 100, when: BEGIN });
+    network.fail({ action: "delay-reply", delayMs: 100, when: isBeginRequest });
     const fn = vi.fn();
     const run = cron.run({ job, occurrence }, fn);
     run.catch(() => {});
     await vi.waitFor(
-      () => expect(network.requests.some(({ commands }) => BEGIN(commands, 0))).toBe(true),
+      () => expect(network.requests.some(({ commands }) => isBeginRequest(commands, 0))).toBe(true),
       5000,
     );
     clock.freeze(60_000);
@@ -124,13 +135,13 @@ onEveryEngine("cron.run under faults", (f) => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
     const [failed, gaveUp] = [f.name(), f.name()];
-    await expect(cron.run({ job: failed, occurrence }, fails("first"))).rejects.toThrow("first");
-    network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: BEGIN });
+    await expect(cron.run({ job: failed, occurrence }, throwing("first"))).rejects.toThrow("first");
+    network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: isBeginRequest });
     await expect(cron.run({ job: gaveUp, occurrence, ttlMs: 1000 }, () => 1)).rejects.toMatchObject({
       code: "unavailable",
     });
     await Promise.all(work);
-    const late = network.requests.filter(({ commands }) => BEGIN(commands, 0));
+    const late = network.requests.filter(({ commands }) => isBeginRequest(commands, 0));
     await f.gateway.command("DEL", `holdfast:{cron:${failed}}`, `holdfast:{cron:${gaveUp}}`);
     for (const request of late) await f.deliver(request);
     expect(await cron.look(failed, occurrence)).toMatchObject({ state: "failed", attempt: 1 });
@@ -142,7 +153,7 @@ onEveryEngine("cron.run under faults", (f) => {
     const other = await startRun(cronClient(f).cron, options);
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-    network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: BEGIN });
+    network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isBeginRequest });
     await expect(cron.run({ ...options, ttlMs: 1000 }, () => 1)).rejects.toMatchObject({
       code: "unavailable",
     });
@@ -156,13 +167,13 @@ onEveryEngine("cron.run under faults", (f) => {
     const { cron, network } = cronClient(f);
     const outcome = await cron.run({ job: f.name(), occurrence }, () => {
       // More than the store's own retries.
-      network.fail({ action: "status", times: 5, when: FINISH });
+      network.fail({ action: "status", times: 5, when: isFinishRequest });
     });
     expect(outcome).toMatchObject({ outcome: "ran", recorded: true });
   });
 
   it("returns the result with recorded: false if the success can't be stored", async () => {
-    const clock = movableClock();
+    const clock = adjustableClock();
     const { cron, crash, events } = cronClient(f, { clock });
     const outcome = await cron.run({ job: f.name(), occurrence }, () => {
       crash();

@@ -2,13 +2,13 @@ import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { distantHour, withinOneHour } from "../support/stall-tolerance.ts";
-import { allJobs, cronClient, fails, startRun } from "./client.ts";
+import { avoidHourBoundary, distantHour } from "../support/stall-tolerance.ts";
+import { allJobs, cronClient, startRun, throwing } from "./client.ts";
 
 const DAY_MS = 86_400_000;
 
 onEveryEngine("cron history", (f) => {
-  withinOneHour();
+  avoidHourBoundary();
 
   it("lists runs and skipped deliveries with their reasons, newest first", async () => {
     const job = f.name();
@@ -17,7 +17,7 @@ onEveryEngine("cron history", (f) => {
     const metadata = { region: "fra" };
     // Truncation must not split a surrogate pair.
     const long = "x".repeat(1016);
-    await expect(cron.run({ job, occurrence: "a", metadata }, fails(`${long}😀`))).rejects.toThrow();
+    await expect(cron.run({ job, occurrence: "a", metadata }, throwing(`${long}😀`))).rejects.toThrow();
     const running = await startRun(cron, { job, occurrence: "a" });
     await other.run({ job, occurrence: "a" }, () => 1);
     await other.run({ job, occurrence: "b" }, () => 1);
@@ -47,7 +47,7 @@ onEveryEngine("cron history", (f) => {
     await cron.run({ job: `${prefix}fine`, ...daily }, () => 1);
     await cron.run({ job: `${prefix}plain`, occurrence: "x" }, () => 1);
     const earlierMonth = new Date(before - 100 * DAY_MS).getUTCMonth() + 1;
-    const late = cron.run({ job: `${prefix}late`, schedule: `0 0 2 ${earlierMonth} *` }, fails("down"));
+    const late = cron.run({ job: `${prefix}late`, schedule: `0 0 2 ${earlierMonth} *` }, throwing("down"));
     await expect(late).rejects.toThrow();
     const { jobs } = await allJobs(cron, prefix);
     expect(jobs).toMatchObject([
@@ -67,7 +67,7 @@ onEveryEngine("cron history", (f) => {
     const now = Math.floor(Date.now() / hour) * hour;
     const at = (hours: number) => new Date(now - hours * hour);
     await cron.run({ job, occurrence: at(3) }, () => 1);
-    await expect(cron.run({ job, occurrence: at(2) }, fails("down"))).rejects.toThrow();
+    await expect(cron.run({ job, occurrence: at(2) }, throwing("down"))).rejects.toThrow();
     const missed = await cron.missed(job, { schedule: "0 * * * *", since: at(4), graceMs: 0 });
     expect(missed).toEqual([
       { occurrence: at(4).toISOString(), scheduledAt: at(4), state: "never" },

@@ -11,7 +11,7 @@ import {
   type OnceOptions,
   storeCommands,
 } from "../../packages/sdk/cron/index.ts";
-import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/usage-errors.ts";
+import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
 
 // P12: misuse fails with a descriptive error before any request is sent.
 
@@ -83,52 +83,52 @@ describe("cron.run", () => {
   ];
   it.each(cases)("rejects invalid options before sending a request: %s", async (what, wrong, text) => {
     const options = { job: "nightly", occurrence: NIGHT, ...wrong } as unknown as CronRunOptions;
-    await expectMistake(() => cron.run(options, () => 1), text, what);
+    await expectUsageRejection(() => cron.run(options, () => 1), text, what);
   });
 
   it("rejects a missing callback or a missing options object", async () => {
-    await expectMistake(
+    await expectUsageRejection(
       () => cron.run({ job: "a", occurrence: NIGHT }, undefined as never),
       /needs a function/,
     );
-    await expectMistake(() => cron.run(undefined as never, () => 1), /must be an object/);
+    await expectUsageRejection(() => cron.run(undefined as never, () => 1), /must be an object/);
   });
 });
 
 describe("argument validation in the other cron functions", () => {
   it("history(), status(), look(), and missed() reject invalid arguments", async () => {
-    await expectMistake(() => cron.history("", {}), /^job must be/);
-    await expectMistake(() => cron.history("a", { limit: 201 }), /^limit must be/);
-    await expectMistake(() => cron.status({ cursor: "x y" }), /^cursor must be/);
-    await expectMistake(() => cron.look("a", ""), /^occurrence must be/);
+    await expectUsageRejection(() => cron.history("", {}), /^job must be/);
+    await expectUsageRejection(() => cron.history("a", { limit: 201 }), /^limit must be/);
+    await expectUsageRejection(() => cron.status({ cursor: "x y" }), /^cursor must be/);
+    await expectUsageRejection(() => cron.look("a", ""), /^occurrence must be/);
     const missed = (options: object) =>
       cron.missed("a", { schedule: "* * * * *", since: new Date(0), ...options });
-    await expectMistake(() => missed({}), /"since" is too far back: more than 1000/);
-    await expectMistake(() => missed({ since: "yesterday" }), /^"since" must be a valid Date/);
-    await expectMistake(() => missed({ schedule: "nope" }), /^schedule is invalid/);
+    await expectUsageRejection(() => missed({}), /"since" is too far back: more than 1000/);
+    await expectUsageRejection(() => missed({ since: "yesterday" }), /^"since" must be a valid Date/);
+    await expectUsageRejection(() => missed({ schedule: "nope" }), /^schedule is invalid/);
   });
 
   it("createCron, createOnce, and the related factories throw on invalid options", () => {
     for (const make of [createCron, createOnce]) {
-      expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
-      expectThrownMistake(
+      expectUsageThrow(() => make({ store: undefined } as never), /needs a store/);
+      expectUsageThrow(
         () => make({ locks: {} } as never),
         /if you set "locks", set "store" to the store it uses/,
       );
-      expectThrownMistake(
+      expectUsageThrow(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,
       );
-      expectThrownMistake(() => make({ store, namespace: "a b" }), /^namespace must be/);
-      expectThrownMistake(() => make({ store, host: "" }), /^host must be/);
-      expectThrownMistake(() => make({ store, onEvent: 1 as never }), /^onEvent must be a function/);
-      expectThrownMistake(() => make({ store, clock: {} as never }), /^clock must have/);
+      expectUsageThrow(() => make({ store, namespace: "a b" }), /^namespace must be/);
+      expectUsageThrow(() => make({ store, host: "" }), /^host must be/);
+      expectUsageThrow(() => make({ store, onEvent: 1 as never }), /^onEvent must be a function/);
+      expectUsageThrow(() => make({ store, clock: {} as never }), /^clock must have/);
     }
     for (const make of [createCronOver, createOnceOver]) {
-      expectThrownMistake(() => make({ commands: storeCommands(store) } as never), /backend.locks must be/);
-      expectThrownMistake(() => make({} as never, { store } as never), /unknown .* option "store"/);
+      expectUsageThrow(() => make({ commands: storeCommands(store) } as never), /backend.locks must be/);
+      expectUsageThrow(() => make({} as never, { store } as never), /unknown .* option "store"/);
     }
-    expectThrownMistake(() => storeCommands({} as never), /needs a store/);
+    expectUsageThrow(() => storeCommands({} as never), /needs a store/);
   });
 });
 
@@ -141,13 +141,13 @@ describe("once", () => {
     ["a negative wait", { waitMs: -1 }, /^waitMs/],
   ];
   it.each(cases)("rejects invalid options before sending a request: %s", async (what, wrong, text) => {
-    await expectMistake(() => once("key", () => 1, wrong as OnceOptions), text, what);
+    await expectUsageRejection(() => once("key", () => 1, wrong as OnceOptions), text, what);
   });
 
   it("rejects an empty or overlong key and a callback that isn't a function", async () => {
-    await expectMistake(() => once("", () => 1), /^key must be/);
-    await expectMistake(() => once("x".repeat(401), () => 1), /^key must be/);
-    await expectMistake(() => once("key", 1 as never), /needs a function/);
+    await expectUsageRejection(() => once("", () => 1), /^key must be/);
+    await expectUsageRejection(() => once("x".repeat(401), () => 1), /^key must be/);
+    await expectUsageRejection(() => once("key", 1 as never), /needs a function/);
   });
 });
 

@@ -1,13 +1,13 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { withinOneHour } from "../support/stall-tolerance.ts";
+import { avoidHourBoundary } from "../support/stall-tolerance.ts";
 import { allJobs, cronClient } from "./client.ts";
 
 const HOUR_MS = 3_600_000;
 const NEWER = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };
 
 onEveryEngine("cron records written by a newer version of Holdfast", (f) => {
-  withinOneHour();
+  avoidHourBoundary();
   const command = (...args: string[]) => f.gateway.command(args[0] ?? "", ...args.slice(1));
   const at = (hoursAgo: number) => new Date(Math.floor(Date.now() / HOUR_MS) * HOUR_MS - hoursAgo * HOUR_MS);
   const taskKey = (job: string, time: Date) => `holdfast:{cron:${job}}:at:${time.toISOString()}`;

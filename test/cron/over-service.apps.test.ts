@@ -5,7 +5,7 @@ import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
-import { slowly } from "../once/clients.ts";
+import { delayed } from "../once/clients.ts";
 import { gate } from "../support/event-order.ts";
 
 // Runs jobs through the lock service, for handlers without the database token.
@@ -151,13 +151,13 @@ describe("cron jobs and once() through the lock service", () => {
     };
     const once = createOnceOver({ commands: { ...commands, look }, locks: client });
     expect(await once(key, () => "ran", { shareFailure: true }).catch(String)).toBe(await failing);
-    expect(await service.beside.inspect(`once:${key}`)).toMatchObject({ holders: [] });
+    expect(await service.directLocks.inspect(`once:${key}`)).toMatchObject({ holders: [] });
   });
 
   it("once() shares a result with keepForMs: 0, and supports peek() and forget() with onlyIf", async () => {
     const key = service.name();
     const { once } = cronOf();
-    const fn = vi.fn(slowly(() => new Date(5)));
+    const fn = vi.fn(delayed(() => new Date(5)));
     const shared = await Promise.all([1, 2].map(() => cronOf().once(key, fn, { keepForMs: 0 })));
     expect([shared.map(({ result }) => result), fn.mock.calls.length]).toEqual([
       [new Date(5), new Date(5)],
@@ -230,7 +230,7 @@ describe("a once() run when its service client shuts down", () => {
     const idle = await client.acquire(service.name());
     const closed = client.close();
     expect(idle.signal.aborted).toBe(true);
-    await (await service.beside.acquire(idle.name)).release();
+    await (await service.directLocks.acquire(idle.name)).release();
     finish.open();
     await closed;
     expect(await ended).toMatchObject({ outcome: "ran", result: "whole", recorded: true });

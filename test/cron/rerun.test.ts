@@ -4,8 +4,8 @@ import { finishAndReleaseJobScript } from "../../packages/sdk/cron/commands/scri
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
 import { taskKeys } from "../../packages/sdk/runs/commands/keys.ts";
 import { DAY_MS } from "../../packages/sdk/runs/validate.ts";
-import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { cronClient, FINISH, fails, startRun } from "./client.ts";
+import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { cronClient, isFinishRequest, startRun, throwing } from "./client.ts";
 
 onEveryEngine("rerunning a cron occurrence", (f) => {
   const newTask = () => ({ job: f.name(), occurrence: "a" });
@@ -23,7 +23,7 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
   it("force reruns an occurrence that has used all its attempts", async () => {
     const options = { ...newTask(), attempts: 1, throwOnFailure: false };
     const { cron } = cronClient(f);
-    await cron.run(options, fails("down"));
+    await cron.run(options, throwing("down"));
     expect(await cron.run({ ...options, force: true }, () => 1)).toMatchObject({ outcome: "ran" });
   });
 
@@ -52,7 +52,7 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     network.fail({
       action: "drop-request",
       when(commands, count) {
-        if (FINISH(commands, count)) finish = commands;
+        if (isFinishRequest(commands, count)) finish = commands;
         return false;
       },
     });
@@ -82,7 +82,7 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
   it("a crashed run can be reopened once its lease expires, long before lockAtMostForMs", async () => {
     const task = newTask();
     const options = { ...task, attempts: 1, ttlMs: 2000, lockAtMostForMs: 72_000_000 };
-    const killed = cronClient(f, { clock: movableClock() });
+    const killed = cronClient(f, { clock: adjustableClock() });
     (await startRun(killed.cron, options)).outcome.catch(() => {});
     expect(await reopen(task)).toBe("running");
     killed.crash();

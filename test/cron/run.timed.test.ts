@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
-import { movableClock, onEveryEngine } from "../support/fixture.ts";
+import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
-import { cronClient, fails, startRun } from "./client.ts";
+import { cronClient, startRun, throwing } from "./client.ts";
 
 const NIGHT = "2026-11-21T02:00:00Z";
 const ID = "2026-11-21T02:00:00.000Z";
@@ -82,7 +82,7 @@ onEveryEngine("cron.run", (f) => {
   });
 
   describe("when the job fails", () => {
-    const broken = fails("disk full");
+    const broken = throwing("disk full");
 
     it("throws or returns the error, and retries on later deliveries until attempts is reached", async () => {
       const job = f.name();
@@ -155,7 +155,7 @@ onEveryEngine("cron.run", (f) => {
   describe("a running job", () => {
     it("sees its signal aborted and has LockLostError recorded if it blocks the thread past its lease", async () => {
       const job = f.name();
-      const clock = movableClock();
+      const clock = adjustableClock();
       const { cron } = cronClient(f, { clock });
       const outcome = await cron.run({ job, occurrence: NIGHT }, ({ signal }) => {
         const before = signal.aborted;
@@ -192,7 +192,7 @@ onEveryEngine("cron.run", (f) => {
     it("skips other occurrences as too-soon, but allows a retry of the same occurrence", async () => {
       const { cron } = cronClient(f);
       const options = { job: f.name(), lockAtLeastForMs: 60_000 };
-      await expect(cron.run({ ...options, occurrence: "a" }, fails("first"))).rejects.toThrow("first");
+      await expect(cron.run({ ...options, occurrence: "a" }, throwing("first"))).rejects.toThrow("first");
       for (const more of [{}, { overlap: "queue", waitMs: 50 }] as const)
         expect(await cron.run({ ...options, occurrence: "b", ...more }, () => 1)).toMatchObject({
           why: "too-soon",

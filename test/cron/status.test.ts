@@ -8,15 +8,15 @@ import {
   missedTimes,
   type RunRecord,
 } from "../../packages/sdk/cron/index.ts";
-import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { withinOneHour } from "../support/stall-tolerance.ts";
-import { cronClient, fails, startRun } from "./client.ts";
+import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { avoidHourBoundary } from "../support/stall-tolerance.ts";
+import { cronClient, startRun, throwing } from "./client.ts";
 
 const HOUR_MS = 3_600_000;
 const HOURLY = "0 * * * *";
 
 onEveryEngine("the status of a job", (f) => {
-  withinOneHour();
+  avoidHourBoundary();
   const statusOf = async (job: string): Promise<JobStatus | undefined> =>
     (await cronClient(f).cron.status({ prefix: job })).jobs[0];
   const hour = (ago: number) => new Date(Math.floor(Date.now() / HOUR_MS - ago) * HOUR_MS);
@@ -25,7 +25,7 @@ onEveryEngine("the status of a job", (f) => {
 
   it("is 'abandoned' soon after the process crashes, even if lockAtMostForMs is a day", async () => {
     const job = f.name();
-    const killed = cronClient(f, { clock: movableClock() });
+    const killed = cronClient(f, { clock: adjustableClock() });
     const limits = { ttlMs: 5000, lockAtMostForMs: 24 * HOUR_MS };
     // With an earlier occurrence, the current run would count as missed.
     const occurrence = hour(0);
@@ -71,8 +71,8 @@ onEveryEngine("the status of a job", (f) => {
   it("is 'failed', not 'missed', if the latest occurrence fails and an earlier occurrence then fails too", async () => {
     const options = { job: f.name(), schedule: HOURLY, throwOnFailure: false };
     const { cron } = cronClient(f);
-    await cron.run({ ...options, occurrence: hour(0) }, fails("down"));
-    await cron.run({ ...options, occurrence: hour(1) }, fails("down"));
+    await cron.run({ ...options, occurrence: hour(0) }, throwing("down"));
+    await cron.run({ ...options, occurrence: hour(1) }, throwing("down"));
     const history = await historyOf(options.job);
     const now = hour(0).getTime() + HOUR_MS - 1;
     expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now }).state).toBe("failed");
@@ -133,7 +133,7 @@ onEveryEngine("the status of a job", (f) => {
     const { cron } = cronClient(f);
     const run = (work: () => unknown) =>
       cron.run({ job, occurrence: hour(0), schedule: HOURLY, attempts: 2, throwOnFailure: false }, work);
-    const full = fails("no space left on device");
+    const full = throwing("no space left on device");
     await run(full);
     await run(full);
     for (let i = 0; i < 15; i++) await run(full);
@@ -185,7 +185,7 @@ onEveryEngine("the status of a job", (f) => {
   it("sets overdueSince to the scheduled time if the first run starts early and fails", async () => {
     const [job, occurrence] = [f.name(), hour(-1)];
     const options = { job, occurrence, schedule: HOURLY, skewMs: HOUR_MS, throwOnFailure: false };
-    await cronClient(f).cron.run(options, fails("down"));
+    await cronClient(f).cron.run(options, throwing("down"));
     const status = jobStatus({ ...(await historyOf(job)), job, now: occurrence.getTime() + HOUR_MS / 2 });
     expect(status).toMatchObject({ state: "failed", overdueSince: occurrence });
   });

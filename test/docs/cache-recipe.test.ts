@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the cache stampede sample verbatim under virtual time.
 
-const { path } = modulesOf(["docs/guides/without-the-lock.md"]);
+const { path } = writePageModules(["docs/guides/without-the-lock.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const never = () => new Promise<never>(() => {});
 const ROUND_TRIP_MS = 50;

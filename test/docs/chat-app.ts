@@ -4,7 +4,7 @@ import { MockLanguageModelV4 } from "ai/test";
 // An app around the chat guide's module, for both Node and workerd. A test server provides the threads and model
 // output.
 
-interface Guide {
+interface GuideModule {
   answer(thread: object, message: UIMessage, model: LanguageModel): Promise<Response>;
   stop(threadId: string): Promise<Response>;
 }
@@ -15,19 +15,19 @@ async function fetchOk(url: string, init?: RequestInit): Promise<Response> {
   return response;
 }
 
-function modelAt(url: string): LanguageModel {
+function mockModel(url: string): LanguageModel {
   return new MockLanguageModelV4({
     async doStream({ abortSignal }) {
       const { body } = await fetchOk(url, { signal: abortSignal ?? null });
       const id = "text";
       const toParts = new TransformStream({
-        start: (parts) => parts.enqueue({ type: "text-start", id }),
-        transform: (chunk, parts) =>
-          parts.enqueue({ type: "text-delta", id, delta: new TextDecoder().decode(chunk) }),
-        flush(parts) {
-          parts.enqueue({ type: "text-end", id });
+        start: (controller) => controller.enqueue({ type: "text-start", id }),
+        transform: (chunk, controller) =>
+          controller.enqueue({ type: "text-delta", id, delta: new TextDecoder().decode(chunk) }),
+        flush(controller) {
+          controller.enqueue({ type: "text-end", id });
           const usage = { inputTokens: {}, outputTokens: {} };
-          parts.enqueue({ type: "finish", finishReason: { unified: "stop" }, usage });
+          controller.enqueue({ type: "finish", finishReason: { unified: "stop" }, usage });
         },
       });
       return { stream: (body as ReadableStream).pipeThrough(toParts) };
@@ -36,18 +36,18 @@ function modelAt(url: string): LanguageModel {
 }
 
 /** A request with `text` sends a message. A request without it stops the run. */
-export function chatApp({ answer, stop }: Guide, backend: string) {
+export function chatApp({ answer, stop }: GuideModule, backendUrl: string) {
   return async (request: Request): Promise<Response> => {
     const { id, text } = (await request.json()) as { id: string; text?: string };
     if (text === undefined) return stop(id);
     const thread = {
       id,
-      load: async () => (await fetchOk(`${backend}/load/${id}`)).json(),
+      load: async () => (await fetchOk(`${backendUrl}/load/${id}`)).json(),
       save: (messages: UIMessage[]) =>
-        fetchOk(`${backend}/save/${id}`, { method: "PUT", body: JSON.stringify(messages) }),
+        fetchOk(`${backendUrl}/save/${id}`, { method: "PUT", body: JSON.stringify(messages) }),
     };
     const message: UIMessage = { id: text, role: "user", parts: [{ type: "text", text }] };
-    return answer(thread, message, modelAt(`${backend}/model/${id}`)).catch(
+    return answer(thread, message, mockModel(`${backendUrl}/model/${id}`)).catch(
       (error) => new Response(error.code ?? error.message, { status: 500 }),
     );
   };

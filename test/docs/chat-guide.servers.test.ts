@@ -7,16 +7,16 @@ import { MockLanguageModelV4 } from "ai/test";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { bundleApp } from "../support/bundle.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 import { chatApp } from "./chat-app.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the chat guide's module verbatim, with the real AI SDK, over HTTP.
 
 const PAGE = "docs/guides/chat.md";
-const { path, write } = modulesOf([PAGE]);
+const { path, write } = writePageModules([PAGE]);
 const PATIENCE = { timeout: 20_000, interval: 50 };
 const NAMESPACE = "staging";
 
@@ -70,7 +70,7 @@ onRealEngine("the chat guide's sample", (f) => {
     ["Node", inNode],
     ["workerd", inWorkerd],
   ])("in %s", { timeout: 60_000 }, (_, start) => {
-    let backend: Serving;
+    let backend: RunningServer;
     let app: RunningWorker;
     beforeAll(async () => {
       backend = await startBackend();

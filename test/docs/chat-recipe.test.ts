@@ -2,11 +2,11 @@ import { simulateReadableStream, type UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Checks what the chat guide's module saves, under virtual time. chat-guide.servers.test.ts runs it over HTTP.
 
-const { path } = modulesOf(["docs/guides/chat.md"]);
+const { path } = writePageModules(["docs/guides/chat.md"]);
 
 const start = (delta: string) => [
   { type: "text-start", id: "1" },

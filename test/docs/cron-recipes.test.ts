@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/validate.ts";
-import { goTo } from "../cron/schedule/time.ts";
+import { sleepUntil } from "../cron/schedule/time.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the cron guides' samples for multiple tasks, private functions, and fallback schedules with a fake clock.
 
-const { path } = modulesOf(["docs/guides/cron.md", "docs/guides/cron/vercel.md"]);
+const { path } = writePageModules(["docs/guides/cron.md", "docs/guides/cron/vercel.md"]);
 const tasks = await import(path("tasks-route.ts"));
 const digest = await import(path("stand-in-route.ts"));
 const { cleanUp } = await import(path("clean-up.ts"));
@@ -44,7 +44,7 @@ onEveryEngine("the cron guides' samples", (f) => {
 
   /** Sends Vercel's request for a daily schedule at this hour, and returns the response status. */
   async function fire(route: typeof tasks, day: number, hour: number, query = ""): Promise<number> {
-    await goTo(Math.max(midnight + day * DAY_MS + hour * HOUR_MS, Date.now()));
+    await sleepUntil(Math.max(midnight + day * DAY_MS + hour * HOUR_MS, Date.now()));
     const headers = { authorization: `Bearer ${SECRET}`, "x-vercel-cron-schedule": `0 ${hour} * * *` };
     return (await route.GET(new Request(`https://app.example/api/cron${query}`, { headers }))).status;
   }
@@ -60,7 +60,7 @@ onEveryEngine("the cron guides' samples", (f) => {
   });
 
   it("the Vercel private function runs once per tenant if tenants use the same schedule name", async () => {
-    await goTo(midnight);
+    await sleepUntil(midnight);
     const outcomes: string[] = [];
     for (const namespace of ["tenant-a", "tenant-b", "default", "tenant-a"]) {
       const run = { name: "digest", namespace, executionId: namespace, scheduledAt: new Date(midnight) };
@@ -75,7 +75,7 @@ onEveryEngine("the cron guides' samples", (f) => {
     it("runs the job only on days when the first trigger is dropped or fails", async () => {
       expect([await fire(digest, 0, 2), await fire(digest, 0, 4), work.length]).toEqual([200, 200, 1]);
 
-      await goTo(midnight + DAY_MS + 3.9 * HOUR_MS);
+      await sleepUntil(midnight + DAY_MS + 3.9 * HOUR_MS);
       expect((await createCron().status()).jobs).toMatchObject([{ state: "succeeded", overdue: false }]);
       expect([await fire(digest, 1, 4), work.length]).toEqual([200, 2]);
 
@@ -84,7 +84,7 @@ onEveryEngine("the cron guides' samples", (f) => {
       workStatus = 200;
       expect([await fire(digest, 2, 4), work.length]).toEqual([200, 4]);
 
-      await goTo(midnight + 3 * DAY_MS + 6 * HOUR_MS);
+      await sleepUntil(midnight + 3 * DAY_MS + 6 * HOUR_MS);
       expect((await createCron().status()).jobs).toMatchObject([{ state: "missed" }]);
     });
 

@@ -8,7 +8,7 @@ import { checkOptions } from "../../packages/sdk/http/options.ts";
 import { parseOnce } from "../../packages/sdk/once/options.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { paragraphsOf } from "../../tools/reference/comments.ts";
-import { readDefaults, type Value } from "../../tools/reference/defaults.ts";
+import { type DefaultValue, readDefaults } from "../../tools/reference/defaults.ts";
 import { outline } from "../../tools/reference/outline.ts";
 
 // Compares documented defaults with the defaults in the code.
@@ -72,7 +72,7 @@ const { base: usual, renewed } = parseDefaults();
 const oncePlan = parseOnce("key", {});
 const documentedFor = (name: string) => options.find((option) => option.name === name)?.documented ?? [];
 
-it.each<[string, Value]>([
+it.each<[string, DefaultValue]>([
   ["OnceOptions.ttlMs", oncePlan.ttlMs],
   ["IdempotentOptions.fingerprintHeaders", checkOptions("idempotent", {}).fingerprintHeaders.join()],
   ["CampaignOptions.ttlMs", renewed.ttlMs],

@@ -3,11 +3,11 @@ import { idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/sources.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // The samples in the double-click guide. http/adapters/fetch-recipe.test.ts also runs the script in a browser.
 
-const { write } = modulesOf([]);
+const { write } = writePageModules([]);
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
 
 /** Runs the guide's script on a mock page. */

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { describe, expect, it, vi } from "vitest";
 import { blocksOf } from "./markdown.ts";
-import { createProject, PATIENCE, startWranglerDev } from "./wrangler-project.ts";
+import { createProject, startWranglerDev, WAIT_OPTIONS } from "./wrangler-project.ts";
 
 // Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.tools.test.ts checks its types.
 
@@ -38,7 +38,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
 
       // The log is ordered, so it's complete once a later event appears.
       await fetch(`http://${host}`, { method: "POST", body: '{"id":"last"}' });
-      await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), PATIENCE);
+      await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), WAIT_OPTIONS);
       expect(log().match(/sending the report|handling \S+|it has already succeeded/g)).toEqual([
         "sending the report",
         'handling {"id":"evt_1"}',
@@ -126,7 +126,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     ];
     await vi.waitFor(
       () => expect(log().match(/sending the report|handling|already succeeded/g)).toEqual(expected),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
   });
 
@@ -202,7 +202,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
 
     // The route needs the lock that the trigger holds.
     const running = fire(HOURLY, second);
-    await vi.waitFor(async () => expect((await history()).runs[0]?.state).toBe("running"), PATIENCE);
+    await vi.waitFor(async () => expect((await history()).runs[0]?.state).toBe("running"), WAIT_OPTIONS);
     expect(await run(second, { force: true })).toMatch(/^503 .*"running"/);
     await setMail("up");
     expect(await running).toBe(200);
@@ -216,7 +216,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     expect(await setMail("up")).toEqual(["object"]);
 
     await post("every-second", {});
-    await vi.waitFor(async () => expect((await history()).missed).not.toEqual([]), PATIENCE);
+    await vi.waitFor(async () => expect((await history()).missed).not.toEqual([]), WAIT_OPTIONS);
     const [missed = ""] = (await history()).missed;
     expect(await run(missed)).toMatch(RAN);
     expect((await history()).missed).not.toContain(missed);
@@ -254,7 +254,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     const call = async () => (await execute(process.execPath, ["call.js"], project)).stdout;
     expect(await call()).toContain("If the binding sets script_name, that Worker probably isn't running");
     await startWranglerDev(project, "-c", "holdfast/wrangler.jsonc");
-    await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), PATIENCE);
+    await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), WAIT_OPTIONS);
   });
 
   it("migrating namespaces runs each key once and keeps locks exclusive while two deployments overlap", async () => {

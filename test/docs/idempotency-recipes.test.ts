@@ -5,11 +5,11 @@ import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/sources.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the idempotency guide's routes verbatim under virtual time.
 
-const { path, write } = modulesOf(["docs/guides/idempotency.md"]);
+const { path, write } = writePageModules(["docs/guides/idempotency.md"]);
 
 /** Sends an order and returns the response's status. */
 type Post = (headers: Record<string, string>, body: string | undefined) => Promise<number>;

@@ -10,7 +10,7 @@ export interface Block {
   readonly code: string;
 }
 
-const MARKED = {
+const MARKER_PATTERNS = {
   /** A runnable snippet. */
   test: /^<!-- test(?: prints: (.+))? -->\n```(ts|js|sh)\n([\s\S]*?)^```$/gm,
   /** A file for readers to copy. Its top-level folder identifies the app. */
@@ -20,24 +20,26 @@ const MARKED = {
 };
 
 /** @throws Error if a comment isn't directly above a code block, since that block would go untested. */
-export function blocksOf(mark: keyof typeof MARKED, document: string, markdown: string): Block[] {
-  const blocks = [...markdown.matchAll(MARKED[mark])].map(
+export function blocksOf(marker: keyof typeof MARKER_PATTERNS, document: string, markdown: string): Block[] {
+  const blocks = [...markdown.matchAll(MARKER_PATTERNS[marker])].map(
     ({ index, 1: note = "", 2: language = "", 3: code = "" }) => {
       const line = markdown.slice(0, index).split("\n").length + 2;
       return { document, line, note, language, code };
     },
   );
-  if (blocks.length !== markdown.split(new RegExp(`<!--\\s*${mark}\\b`)).length - 1)
-    throw new Error(`${document}: a comment <!-- ${mark} … --> is misspelt, or not directly above its code`);
+  if (blocks.length !== markdown.split(new RegExp(`<!--\\s*${marker}\\b`)).length - 1)
+    throw new Error(
+      `${document}: a comment <!-- ${marker} … --> is misspelt, or not directly above its code`,
+    );
   return blocks;
 }
 
 /** Returns the libraries a page tells readers to install, other than Holdfast. */
 export function librariesOf(markdown: string): string[] {
-  const named = [...markdown.matchAll(/\bnpm install ([^\n`#(&<]+)/g)].flatMap(([, names = ""]) =>
+  const installArgs = [...markdown.matchAll(/\bnpm install ([^\n`#(&<]+)/g)].flatMap(([, names = ""]) =>
     names.split(/\s+/),
   );
-  return [...new Set(named)].filter(
+  return [...new Set(installArgs)].filter(
     (name) => /^(@[\w-]+\/)?[\w.-]+$/.test(name) && !/^(-|holdfast$)/.test(name),
   );
 }

@@ -7,7 +7,7 @@ import { blocksOf } from "./markdown.ts";
  * Writes the modules marked `<!-- app: … -->` to a per-test-file folder where they can import Holdfast.
  * snippets.tools.test.ts checks their types.
  */
-export function modulesOf(pages: readonly string[]) {
+export function writePageModules(pages: readonly string[]) {
   const folder = mkdtempSync(join(import.meta.dirname, ".snippets-"));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   const write = (name: string, code: string) => {

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the polling samples from the Cloudflare and Vercel cron guides with a fake clock.
 
-const { path } = modulesOf(["docs/guides/cron/cloudflare.md", "docs/guides/cron/vercel.md"]);
+const { path } = writePageModules(["docs/guides/cron/cloudflare.md", "docs/guides/cron/vercel.md"]);
 const worker = (await import(path("poll.ts"))).default;
 const { GET } = await import(path("poll-route.ts"));
 

@@ -10,7 +10,7 @@ export interface PublicName {
   readonly needsComment: boolean;
   readonly hasComment: boolean;
   /** The declaration's file and line. */
-  readonly place: string;
+  readonly location: string;
 }
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -29,9 +29,11 @@ export function readPublicApi(): PublicName[] {
   const checker = program.getTypeChecker();
 
   /** Resolves re-exports to their declaration. Returns `undefined` if any step is deprecated or internal. */
-  function declared(symbol: ts.Symbol | undefined): ts.Symbol | undefined {
+  function resolveSymbol(symbol: ts.Symbol | undefined): ts.Symbol | undefined {
     if (!symbol || isDeprecated(symbol) || isInternal(symbol)) return undefined;
-    return symbol.flags & ts.SymbolFlags.Alias ? declared(checker.getImmediateAliasedSymbol(symbol)) : symbol;
+    return symbol.flags & ts.SymbolFlags.Alias
+      ? resolveSymbol(checker.getImmediateAliasedSymbol(symbol))
+      : symbol;
   }
 
   function describe(name: string, symbol: ts.Symbol, needsComment: boolean): PublicName[] {
@@ -40,7 +42,7 @@ export function readPublicApi(): PublicName[] {
     if (!node || !file || file.fileName.includes("node_modules")) return [];
     const { line } = file.getLineAndCharacterOfPosition(node.getStart());
     const hasComment = symbol.getDocumentationComment(checker).length > 0;
-    return [{ name, needsComment, hasComment, place: `${relative(ROOT, file.fileName)}:${line + 1}` }];
+    return [{ name, needsComment, hasComment, location: `${relative(ROOT, file.fileName)}:${line + 1}` }];
   }
 
   function membersOf(owner: string, symbol: ts.Symbol): PublicName[] {
@@ -48,12 +50,12 @@ export function readPublicApi(): PublicName[] {
     const type = checker.getDeclaredTypeOfSymbol(symbol);
     return (type.isUnion() ? type.types : [type])
       .flatMap((part) => part.getProperties())
-      .filter((member) => declared(member) && /^[a-z]/i.test(member.name))
+      .filter((member) => resolveSymbol(member) && /^[a-z]/i.test(member.name))
       .flatMap((member) => {
-        const value = checker.getTypeOfSymbol(member).getNonNullableType();
+        const memberType = checker.getTypeOfSymbol(member).getNonNullableType();
         // `store?: undefined` isn't an option. It only excludes `store` from a union member.
-        if (value.flags & ts.TypeFlags.Never) return [];
-        const isMethod = value.getCallSignatures().length > 0;
+        if (memberType.flags & ts.TypeFlags.Never) return [];
+        const isMethod = memberType.getCallSignatures().length > 0;
         return describe(`${owner}.${member.name}`, member, isMethod || owner.endsWith("Options"));
       });
   }
@@ -61,7 +63,7 @@ export function readPublicApi(): PublicName[] {
   return files.flatMap((file) => {
     const module = checker.getSymbolAtLocation(program.getSourceFile(file) as ts.SourceFile) as ts.Symbol;
     return checker.getExportsOfModule(module).flatMap((alias) => {
-      const symbol = declared(alias);
+      const symbol = resolveSymbol(alias);
       if (!symbol || alias.name === "default") return [];
       return [...describe(alias.name, symbol, true), ...membersOf(alias.name, symbol)];
     });

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the guides' modules verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
 
@@ -16,7 +16,7 @@ const GUIDES = [
   "limit-concurrency",
   "update",
 ];
-const { path } = modulesOf(GUIDES.map((guide) => `docs/guides/${guide}.md`));
+const { path } = writePageModules(GUIDES.map((guide) => `docs/guides/${guide}.md`));
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const HOUR_MS = 3_600_000;

@@ -22,7 +22,9 @@ it("every public name, method and option has JSDoc", () => {
     expect.arrayContaining(["createLocks", "Election.observe", "RequestOptions.ttlMs"]),
   );
   // Report a member only once, even if multiple types inherit it.
-  expect([...new Map(missing.map(({ place, name }) => [place, `${place} ${name}`])).values()]).toEqual([]);
+  expect([
+    ...new Map(missing.map(({ location: place, name }) => [place, `${place} ${name}`])).values(),
+  ]).toEqual([]);
 });
 
 it("the API reference includes every public name, method, and option", () => {

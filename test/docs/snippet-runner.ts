@@ -9,12 +9,12 @@ import { startWorker } from "../support/worker.ts";
 import type { Block } from "./markdown.ts";
 
 const TOKEN = "local-token";
-const LIMIT_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 /** Preserves exported variables between blocks, as a reader's shell would. */
-const IN_ONE_SHELL = 'touch exports; . ./exports; . "$0"; export -p > exports';
+const SHARED_SHELL_SCRIPT = 'touch exports; . ./exports; . "$0"; export -p > exports';
 
 /** Starts the gateway, lock service, and Redis server that the docs assume, once per test file. */
-export function useReader() {
+export function useSnippetRunner() {
   const stack = new AsyncDisposableStack();
   /** Maps documented ports, which may be in use on this machine, to the test servers. */
   const hosts: Record<string, string> = {};
@@ -47,10 +47,10 @@ export function useReader() {
       NO_COLOR: "1",
       ...variables(),
     };
-    const running = promisify(execFile)(file, args, { cwd, env, timeout: LIMIT_MS });
-    const { stdout, stderr } = await running.catch(({ killed, code, stdout, stderr }) => {
-      const why = killed ? `did not end within ${LIMIT_MS / 1000} s` : `ended with ${code}`;
-      throw new Error(`${why}\n${stdout}${stderr}`);
+    const execution = promisify(execFile)(file, args, { cwd, env, timeout: TIMEOUT_MS });
+    const { stdout, stderr } = await execution.catch(({ killed, code, stdout, stderr }) => {
+      const reason = killed ? `did not end within ${TIMEOUT_MS / 1000} s` : `ended with ${code}`;
+      throw new Error(`${reason}\n${stdout}${stderr}`);
     });
     return stdout + stderr;
   }
@@ -63,20 +63,24 @@ export function useReader() {
     /** Returns the file contents for a snippet. */
     textOf({ language, line, code }: Block): string {
       // Pad with blank lines so error line numbers match the document.
-      const lead = language === "sh" ? "" : "\n".repeat(line - 1);
-      const withKey = code.replaceAll("<your key>", TOKEN);
+      const padding = language === "sh" ? "" : "\n".repeat(line - 1);
+      const codeWithKey = code.replaceAll("<your key>", TOKEN);
       return (
-        lead +
-        withKey.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
+        padding +
+        codeWithKey.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
       );
     },
     run: (snippet: Block, folder: string): Promise<string> =>
       snippet.language === "sh"
-        ? execute("bash", ["-euo", "pipefail", "-c", IN_ONE_SHELL, join(folder, fileOf(snippet))], folder)
-        : execute(process.execPath, ["--no-warnings", join(folder, fileOf(snippet))], folder),
+        ? execute(
+            "bash",
+            ["-euo", "pipefail", "-c", SHARED_SHELL_SCRIPT, join(folder, snippetFileName(snippet))],
+            folder,
+          )
+        : execute(process.execPath, ["--no-warnings", join(folder, snippetFileName(snippet))], folder),
   };
 }
 
-export function fileOf({ document, line, language }: Block): string {
+export function snippetFileName({ document, line, language }: Block): string {
   return `${document.replaceAll("/", "-")}-${line}.${language === "js" ? "mjs" : language}`;
 }

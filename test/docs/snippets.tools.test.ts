@@ -6,14 +6,14 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedPath, installPackage } from "../support/install-package.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
-import { fileOf, useReader } from "./snippet-runner.ts";
+import { snippetFileName, useSnippetRunner } from "./snippet-runner.ts";
 import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 
 // Compiles each page's code and linked examples, and runs its snippets. Each page gets a fresh folder with the packed
 // package and the libraries it tells readers to install.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const reader = useReader();
+const reader = useSnippetRunner();
 
 const documents = await Promise.all(
   ["README.md", "site/front-page.md", ...globSync("docs/**/*.md", { cwd: ROOT }).sort()].map(
@@ -117,7 +117,7 @@ async function folderOf(
     ["generated.d.ts", GENERATED_TYPES],
     ...files,
   ]);
-  for (const snippet of snippets) all.set(fileOf(snippet), reader.textOf(snippet));
+  for (const snippet of snippets) all.set(snippetFileName(snippet), reader.textOf(snippet));
   for (const [path, text] of all) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
     await writeFile(join(folder, path), text);

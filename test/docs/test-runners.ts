@@ -15,26 +15,26 @@ export const CLOUDFLARE_PLUGIN = "@cloudflare/vitest-plugin";
 
 /** Runners for the docs' sample apps, keyed by folder name. Each adds the files its page omits. */
 export const RUNNERS: Readonly<Record<string, Runner>> = {
-  vitest: async () => [await vitest(), "run"],
+  vitest: async () => [await vitestPath(), "run"],
 
   async gateway(folder) {
-    await write(folder, {
+    await writeFiles(folder, {
       "vitest.config.js": 'export default { test: { globalSetup: "./lock-server.ts" } };',
       "locks.test.js": GATEWAY_TEST,
     });
-    return [await vitest(), "run"];
+    return [await vitestPath(), "run"];
   },
 
   async cloudflare(folder, variables) {
-    await write(folder, {
+    await writeFiles(folder, {
       "package.json": '{ "private": true, "type": "module" }',
       "wrangler.jsonc": '{ "name": "app", "main": "src/index.ts", "compatibility_date": "2026-11-02" }',
       ".dev.vars": Object.entries(variables)
         .map(([name, value]) => `${name}=${value}\n`)
         .join(""),
-      "src/store.ts": WORKER_STORE,
-      "src/index.ts": WORKER,
-      "src/forgotten.test.ts": FORGOTTEN_TEST,
+      "src/store.ts": WORKER_STORE_SOURCE,
+      "src/index.ts": WORKER_SOURCE,
+      "src/forgotten.test.ts": UNMOCKED_STORE_TEST,
     });
     const libraries = [`${CLOUDFLARE_PLUGIN}@1.11.3`, "vitest@5.1.0"];
     await promisify(execFile)("npm", ["install", "--no-save", "--no-audit", "--no-fund", ...libraries], {
@@ -53,7 +53,7 @@ test("locks work", async () => {
 });
 `;
 
-const WORKER_STORE = `
+const WORKER_STORE_SOURCE = `
 import { env } from "cloudflare:workers";
 import { restStore } from "holdfast";
 
@@ -61,7 +61,7 @@ export const store = restStore({ env });
 `;
 
 /** Without the lock, two concurrent requests would both return 1. */
-const WORKER = `
+const WORKER_SOURCE = `
 import { waitUntil } from "cloudflare:workers";
 import { createLocks } from "holdfast";
 import { store } from "./store.js";
@@ -80,7 +80,7 @@ export default {
 };
 `;
 
-const FORGOTTEN_TEST = `
+const UNMOCKED_STORE_TEST = `
 import { waitUntil } from "cloudflare:workers";
 import { createLocks } from "holdfast";
 import { expect, test } from "vitest";
@@ -91,11 +91,11 @@ test("a store that was not replaced does not use the database of .dev.vars", asy
 });
 `;
 
-async function vitest(): Promise<string> {
+async function vitestPath(): Promise<string> {
   return join(await installedPath("vitest"), "vitest.mjs");
 }
 
-async function write(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
+async function writeFiles(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
     await writeFile(join(folder, path), text);

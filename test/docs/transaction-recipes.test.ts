@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { blocksOf } from "./markdown.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // People copy examples from multiple pages into one app, so these run together, verbatim.
 
-const { write } = modulesOf([]);
+const { write } = writePageModules([]);
 
 function blocksIn(guide: string) {
   const page = `docs/guides/${guide}.md`;

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/sources.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
-const { write } = modulesOf([]);
+const { write } = writePageModules([]);
 
 onEveryEngine("the Web Locks sample", (f) => {
   it("runs immediately after the README's sample without a lock conflict", async () => {

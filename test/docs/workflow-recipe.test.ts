@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { modulesOf } from "./page-modules.ts";
+import { writePageModules } from "./page-modules.ts";
 
 // Runs the Workflows recipe's minutes-long scenarios under virtual time. worker-recipes.test.ts runs the recipe in
 // workerd.
 
-const { path } = modulesOf(["docs/guides/workflow-lock.md"]);
+const { path } = writePageModules(["docs/guides/workflow-lock.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const IMPORT_URL = "https://importer.test";
 

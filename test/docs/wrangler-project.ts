@@ -6,10 +6,10 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
 import { installedPath, installPackage, userEnvironment } from "../support/install-package.ts";
 
-export const PATIENCE = { timeout: 50_000 };
+export const WAIT_OPTIONS = { timeout: 50_000 };
 
 /** Keeps Wrangler offline. */
-const OFFLINE = {
+const OFFLINE_ENV = {
   WRANGLER_SEND_METRICS: "false",
   WRANGLER_WRITE_LOGS: "false",
   WRANGLER_HIDE_BANNER: "true",
@@ -28,7 +28,7 @@ export async function createProject(files: Readonly<Record<string, string>>) {
   // A separate registry hides other projects' Workers.
   const env = {
     ...userEnvironment(),
-    ...OFFLINE,
+    ...OFFLINE_ENV,
     WRANGLER_REGISTRY_PATH: join(cwd, "registry"),
     NO_COLOR: "1",
   };
@@ -41,22 +41,22 @@ export type Project = Awaited<ReturnType<typeof createProject>>;
 export async function startWranglerDev(project: Project, ...options: string[]) {
   const wrangler = join(await installedPath("wrangler"), "bin/wrangler.js");
   const args = [wrangler, "dev", "--ip", "127.0.0.1", "--port", "0", "--inspector-port", "0", ...options];
-  const dev = spawn(process.execPath, args, {
+  const child = spawn(process.execPath, args, {
     ...project,
     stdio: ["ignore", "pipe", "pipe"],
     detached: true,
   });
-  const ended = once(dev, "close");
+  const exited = once(child, "close");
   onTestFinished(async () => {
-    if (dev.pid !== undefined && dev.exitCode === null) process.kill(-dev.pid, "SIGKILL");
-    await ended;
+    if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid, "SIGKILL");
+    await exited;
   });
   let log = "";
-  for (const stream of [dev.stdout, dev.stderr])
+  for (const stream of [child.stdout, child.stderr])
     stream.on("data", (text) => {
       log += text;
     });
-  const ready = /Ready on http:\/\/(\S+)\s/;
-  await vi.waitFor(() => expect(log).toMatch(ready), PATIENCE);
-  return { host: ready.exec(log)?.[1] ?? "", log: () => log };
+  const readyPattern = /Ready on http:\/\/(\S+)\s/;
+  await vi.waitFor(() => expect(log).toMatch(readyPattern), WAIT_OPTIONS);
+  return { host: readyPattern.exec(log)?.[1] ?? "", log: () => log };
 }

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
-import { type Client, calls, clientOf } from "../properties/calls.ts";
+import { type Client, calls, createTestClient } from "../properties/calls.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const TTL_MS = 30_000;
@@ -36,7 +36,7 @@ it.each(Object.entries({ ...calls, "acquire with waitMs: Infinity": waitsForEver
   async (_, call) => {
     const clock = manualClock();
     silent.mockClear();
-    const { settled } = await outcome(clock, call(clientOf({ fetch: silent, clock, retry: {} })));
+    const { settled } = await outcome(clock, call(createTestClient({ fetch: silent, clock, retry: {} })));
     expect(settled).toMatchObject({ reason: { code: "unavailable" } });
     expect(silent).toHaveBeenCalled();
     await expectNoTimers(clock);

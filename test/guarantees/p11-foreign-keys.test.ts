@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { HoldfastError } from "../../packages/sdk/core/index.ts";
-import { named } from "../properties/calls.ts";
+import { namedLockCalls } from "../properties/calls.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
 import { keysOf } from "../support/keys.ts";
 
@@ -41,7 +41,7 @@ onEveryEngine("P11 a lock whose Redis key holds other data", (f) => {
       await f.gateway.command(...put(key));
       const before = await f.gateway.command("DUMP", key);
 
-      for (const [verb, call] of Object.entries(named)) {
+      for (const [verb, call] of Object.entries(namedLockCalls)) {
         const error = (await call(f.client().locks, name).catch((error) => error)) as HoldfastError;
         expect.soft(error.code, verb).toBe("kind-mismatch");
         expect

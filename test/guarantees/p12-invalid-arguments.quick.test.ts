@@ -2,7 +2,7 @@ import { afterEach, expect, it } from "vitest";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { leaseJson } from "../properties/calls.ts";
-import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/usage-errors.ts";
+import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
 
 // Checks validation errors. test/properties checks that each method rejects exactly the invalid arguments.
 
@@ -47,7 +47,7 @@ it.each<[text: RegExp, options: unknown]>([
   [/unknown option "timeout".*ttlMs.*renew.*signal/, { timeout: 1000 }],
   [/options must be an object/, 5000],
 ])("P12 acquire() rejects invalid options without sending a request: %s", async (text, options) => {
-  await expectMistake(() => locks.acquire("name", bad(options)), text);
+  await expectUsageRejection(() => locks.acquire("name", bad(options)), text);
 });
 
 it.each<[text: RegExp, call: () => Promise<unknown>]>([
@@ -81,7 +81,7 @@ it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/hash tag/, () => guard.set("a}b", "value", { fence: 1 })],
   [/\{name\}:fence are reserved for fencing tokens/, () => guard.set("{a}:fence", "value", { fence: 1 })],
 ])("P12 an async method rejects invalid arguments without sending a request: %s", async (text, call) => {
-  await expectMistake(call, text);
+  await expectUsageRejection(call, text);
 });
 
 it.each<[text: RegExp, call: () => unknown]>([
@@ -103,5 +103,5 @@ it.each<[text: RegExp, call: () => unknown]>([
   [/newer version.*upgrade/, () => locks.adopt({ ...leaseJson, version: 2 })],
   [/owner/, () => locks.adopt({ ...leaseJson, owner: undefined })],
 ])("P12 a synchronous call throws on invalid arguments without sending a request: %s", (text, call) => {
-  expectThrownMistake(call, text);
+  expectUsageThrow(call, text);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectMistake } from "../support/usage-errors.ts";
+import { expectUsageRejection } from "../support/usage-errors.ts";
 
 onEveryEngine("P12 leases", (f) => {
   it('repeated release() calls all return "released", and send no request once the lease is released', async () => {
@@ -19,7 +19,7 @@ onEveryEngine("P12 leases", (f) => {
     const lease = await locks.acquire(f.name());
     await lease.release();
     network.clear();
-    await expectMistake(() => lease.extend(), /released; acquire again/);
+    await expectUsageRejection(() => lease.extend(), /released; acquire again/);
     expect(network.requests).toEqual([]);
   });
 

@@ -12,7 +12,7 @@ import {
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
-import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/usage-errors.ts";
+import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
 
 const network = forbiddenFetch();
 const rest = { url: "https://example.upstash.io", token: "token", fetch: network.fetch };
@@ -48,12 +48,15 @@ describe("P12 createLocks option validation", () => {
     ["a misspelled option", { store, onevent: () => {} }, /unknown createLocks option "onevent".*onEvent/],
   ];
   it.each(bad)("throws invalid-argument for %s", (_, options, text) => {
-    expectThrownMistake(() => createLocks(options as LocksOptions), text);
+    expectUsageThrow(() => createLocks(options as LocksOptions), text);
   });
 
   it("rejects an acquire call whose ttlMs exceeds the default renew.maxHoldMs", async () => {
     const locks = createLocks({ store, defaults: { renew: { maxHoldMs: 60_000 } } });
-    await expectMistake(() => locks.acquire("name", { ttlMs: 90_000 }), /renew\.maxHoldMs .*at least ttlMs/);
+    await expectUsageRejection(
+      () => locks.acquire("name", { ttlMs: 90_000 }),
+      /renew\.maxHoldMs .*at least ttlMs/,
+    );
   });
 });
 
@@ -101,7 +104,7 @@ describe("P12 restStore option validation", () => {
     ["a misspelled option", { ...rest, timeout: 5000 }, /"timeout".*timeoutMs/],
   ];
   it.each(bad)("throws invalid-argument for %s", (_, options, text) => {
-    expectThrownMistake(() => restStore(options as RestStoreOptions), text);
+    expectUsageThrow(() => restStore(options as RestStoreOptions), text);
   });
 
   it.each(["\n", "\r\n", " ", "\t"])("trims the whitespace %j from url and token", async (blank) => {
@@ -161,6 +164,6 @@ it.each(calls)(
   "P12 %s throws an error that suggests memoryStore() if given a mock Redis client",
   (_, call) => {
     const fake = { set: async () => "OK", eval: async () => 1 };
-    expectThrownMistake(() => call(fake as never), /memoryStore\(\) from holdfast\/memory/);
+    expectUsageThrow(() => call(fake as never), /memoryStore\(\) from holdfast\/memory/);
   },
 );

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Locks } from "../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt, recordKey } from "../support/server-state.ts";
+import { recordExpiresAt, recordKey } from "../support/server-state.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -54,7 +54,7 @@ onEveryEngine("P2 fencing tokens", (fixture) => {
     const lease = await locks.acquire(name);
     expectGrowth([ahead, lease.fence]);
     const keptUntilPassed = async (fence: number) =>
-      expect((await recordEndsAt(fixture, name)) * 1000).toBeGreaterThan(fence);
+      expect((await recordExpiresAt(fixture, name)) * 1000).toBeGreaterThan(fence);
 
     await keptUntilPassed(lease.fence);
     await lease.extend(10);

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { heldName, readState } from "../core/waiting/queue.ts";
+import { createHeldLock, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt } from "../support/server-state.ts";
+import { recordExpiresAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 
@@ -48,15 +48,15 @@ onEveryEngine("P3 canceled acquire attempts", (fixture) => {
       expect(await readState(fixture, name)).toMatchObject(FREE);
     }
     const next = await fixture.client().locks.acquire(name);
-    const endsAt = await recordEndsAt(fixture, name);
+    const endsAt = await recordExpiresAt(fixture, name);
     for (const request of [takeBack, acquire, takeBack]) await fixture.deliver(request);
     expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: next.fence });
-    expect(await recordEndsAt(fixture, name)).toBeCloseTo(endsAt, -1);
+    expect(await recordExpiresAt(fixture, name)).toBeCloseTo(endsAt, -1);
     expect(await next.release()).toBe("released");
   });
 
   it("P3 canceling an acquire on a held lock doesn't affect the holder", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const [acquire, takeBack] = await abandoned(name, true);
     for (const request of [takeBack, acquire, takeBack]) await fixture.deliver(request);
     expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: holder.fence });

@@ -3,7 +3,7 @@ import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { eventually, lastRequest, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt } from "../support/server-state.ts";
+import { recordExpiresAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 
@@ -118,10 +118,10 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     const lease = await client.locks.acquire(name);
     await (how === "release" ? lease.release() : client.locks.forceRelease(name));
     const next = await fixture.client().locks.acquire(name);
-    const endsAt = await recordEndsAt(fixture, name);
+    const endsAt = await recordExpiresAt(fixture, name);
     await deliverTimes(3, lastRequest(client));
     expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: next.fence });
-    expect(await recordEndsAt(fixture, name)).toBeCloseTo(endsAt, -1);
+    expect(await recordExpiresAt(fixture, name)).toBeCloseTo(endsAt, -1);
   });
 
   it("P3 a repeated extend adds no time, and never shortens the lease", async () => {
@@ -135,9 +135,9 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     expect((holder?.expiresAt ?? 0) - Date.now()).toBeLessThanOrEqual(5000);
 
     await lease.extend(60_000);
-    const endsAt = await recordEndsAt(fixture, name);
+    const endsAt = await recordExpiresAt(fixture, name);
     await deliverTimes(3, short);
-    expect(await recordEndsAt(fixture, name)).toBeCloseTo(endsAt, -1);
+    expect(await recordExpiresAt(fixture, name)).toBeCloseTo(endsAt, -1);
     expect(lease.remainingMs()).toBeGreaterThan(50_000);
   });
 });

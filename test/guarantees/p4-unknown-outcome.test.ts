@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
 import { eventually, readState, scriptRequests } from "../core/waiting/queue.ts";
-import { Order } from "../support/event-order.ts";
+import { EventOrder } from "../support/event-order.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
-import { about } from "../support/keys.ts";
+import { matchesLock } from "../support/keys.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 
 /** Long enough that a lock can't expire during a test, so a free lock was released. */
@@ -24,17 +24,17 @@ onEveryEngine("P4 acquire requests with an unknown outcome", (fixture) => {
       const name = fixture.name();
       const [WAIT_MS, TRY_MS] = [1000, 200];
       const client = await fixture.warmClient({ timeoutMs: TRY_MS });
-      const order = new Order();
+      const order = new EventOrder();
       client.network.fail({ action: "hang", afterExecuting, times: ALWAYS });
       const waitOver = order.after(WAIT_MS + 2 * TRY_MS + 100 + STALL_MS, "waitMs and a little");
       const error = await client.locks
         .acquire(name, { ttlMs: TTL_MS, waitMs: WAIT_MS })
         .catch((error) => error);
-      order.note("rejected");
+      order.record("rejected");
       expect(error).toBeInstanceOf(HoldfastError);
       expect(error.code).toBe("unavailable");
       await waitOver;
-      expect(order.happened).toEqual(["rejected", "waitMs and a little"]);
+      expect(order.events).toEqual(["rejected", "waitMs and a little"]);
       expect([count(client, "unknown"), count(client, "acquired")]).toEqual([1, 0]);
 
       // The last fencing token shows whether the lock was granted, even if it has been released since.
@@ -48,7 +48,7 @@ onEveryEngine("P4 acquire requests with an unknown outcome", (fixture) => {
   it("P4 with maxRequests: 2, acquire uses its second request to cancel an unanswered first one", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient({ timeoutMs: 200 });
-    fixture.gateway.faults.inject({ action: "hang", afterExecuting: true, when: about(name) });
+    fixture.gateway.faults.inject({ action: "hang", afterExecuting: true, when: matchesLock(name) });
     const acquiring = locks.acquire(name, { ttlMs: TTL_MS, waitMs: 200, maxRequests: 2 });
     await expect(acquiring).rejects.toMatchObject({ code: "unavailable" });
     await isFree(name);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
-import { Order } from "../support/event-order.ts";
+import { EventOrder } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordKey } from "../support/server-state.ts";
 
@@ -35,15 +35,15 @@ onEveryEngine("P5 reporting a lost lease", (fixture) => {
       const { locks, events, network } = await fixture.warmClient();
       const lease = await locks.acquire(name, { ttlMs: 1000, renew });
       network.fail({ action: "hang", times: ALWAYS });
-      const order = new Order();
+      const order = new EventOrder();
       // The fencing token is the server's acquisition time, and the server shares the test's clock.
       const expiry = order.after(lease.fence / 1000 + 1000 - Date.now(), "true expiry");
       const lost = loss(lease).then((reason) => {
-        order.note("told");
+        order.record("told");
         return reason;
       });
       await Promise.all([lost, expiry]);
-      expect(order.happened).toEqual(["told", "true expiry"]);
+      expect(order.events).toEqual(["told", "true expiry"]);
       expect(await lost).toMatchObject({ code: "lost", lock: name, fence: lease.fence, reason: "expired" });
       expect(lease.remainingMs()).toBe(0);
       expect(events.filter(({ type }) => type === "lost")).toHaveLength(1);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, PATIENCE } from "../core/waiting/queue.ts";
+import { eventually, WAIT_OPTIONS } from "../core/waiting/queue.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 
@@ -10,7 +10,7 @@ const TTL_MS = 600 + STALL_MS;
 const extensions = ({ events }: Client) => events.filter(({ type }) => type === "extended");
 const lastLoss = (events: readonly LockEvent[]) => events.find((event) => event.type === "lost");
 const renewed = (client: Client, times: number) =>
-  vi.waitFor(() => expect(extensions(client).length).toBeGreaterThanOrEqual(times), PATIENCE);
+  vi.waitFor(() => expect(extensions(client).length).toBeGreaterThanOrEqual(times), WAIT_OPTIONS);
 const ended = (signal: AbortSignal) => eventually(() => signal.aborted, true);
 
 onEveryEngine("P8 automatic lease renewal", (f) => {

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, PATIENCE, untilWaiting } from "../core/waiting/queue.ts";
+import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 
@@ -66,7 +66,7 @@ onEveryEngine("P9 resource leaks", (f) => {
     await lease.release();
 
     // Only each waiter's canceled attempt remains, for a minute.
-    await vi.waitFor(async () => expect(await memory(namespace)).toBeLessThan(12_288), PATIENCE);
+    await vi.waitFor(async () => expect(await memory(namespace)).toBeLessThan(12_288), WAIT_OPTIONS);
     await expectLifetimes(namespace, QUEUE_MEMORY_MS);
   });
 

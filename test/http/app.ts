@@ -10,9 +10,9 @@ import {
 } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 
-type Work = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;
+type RouteHandler = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;
 
 /** A payment app. Multiple apps share a database. */
 export interface App {
@@ -22,10 +22,10 @@ export interface App {
   readonly runs: { count: number };
   readonly network: ReturnType<typeof faultyFetch>;
   readonly hono: Hono;
-  send(request?: Sent, context?: ExecutionContext): Promise<Response>;
+  send(request?: RequestSpec, context?: ExecutionContext): Promise<Response>;
 }
 
-export interface Sent {
+export interface RequestSpec {
   readonly method?: string;
   readonly path?: string;
   /** `null` omits the key. */
@@ -37,23 +37,23 @@ export interface Sent {
 }
 
 export interface AppOptions {
-  readonly work?: Work;
+  readonly work?: RouteHandler;
   readonly runs?: { count: number };
   readonly options?: Partial<Omit<Extract<IdempotencyOptions, { store: unknown }>, "store">>;
   /** The route's middleware. Default: only `guard`. */
   readonly around?: (guard: MiddlewareHandler) => readonly MiddlewareHandler[];
 }
 
-/** The default handler. `appOver` adds the run number in `x-run` to distinguish replays from new runs. */
-const pay: Work = (c) =>
+/** The default handler. `createPaymentApp` adds the run number in `x-run` to distinguish replays from new runs. */
+const pay: RouteHandler = (c) =>
   c.json({ paid: true }, 201, { location: "/payments/1", "set-cookie": "session=secret" });
 
-export function appOver(
+export function createPaymentApp(
   { gateway }: Fixture,
   { work = pay, runs = { count: 0 }, options = {}, around = (guard) => [guard] }: AppOptions = {},
 ): App {
   const network = faultyFetch();
-  const ownKey = `"${crypto.randomUUID()}"`;
+  const defaultKey = `"${crypto.randomUUID()}"`;
   const store: Store = restStore({ url: gateway.url, token: TOKEN, fetch: network.fetch, timeoutMs: 1000 });
   const hono = new Hono();
   const middleware = around(idempotency({ store, ...options }) as MiddlewareHandler);
@@ -64,12 +64,12 @@ export function appOver(
     return response;
   });
   return {
-    key: ownKey,
+    key: defaultKey,
     runs,
     network,
     hono,
     async send({ headers, signal, ...request } = {}, context) {
-      const { method = "POST", path = "/payments", key = ownKey, user = "ann", body = "{}" } = request;
+      const { method = "POST", path = "/payments", key = defaultKey, user = "ann", body = "{}" } = request;
       const init = {
         method,
         headers: {
@@ -90,42 +90,42 @@ export function appOver(
 export function serveApp(
   app: Hono,
   options: { readonly overrideGlobalObjects?: boolean } = {},
-): Promise<Serving> {
-  const before = { Request: { value: Request }, Response: { value: Response } };
-  onTestFinished(() => void Object.defineProperties(globalThis, before));
+): Promise<RunningServer> {
+  const originalGlobals = { Request: { value: Request }, Response: { value: Response } };
+  onTestFinished(() => void Object.defineProperties(globalThis, originalGlobals));
   return serve(getRequestListener(app.fetch, options));
 }
 
 /** Headers for a request from Ann, with a new key by default. */
-export const byAnn = (key: string = crypto.randomUUID()) => ({
+export const headersForAnn = (key: string = crypto.randomUUID()) => ({
   authorization: "Bearer ann",
   "content-type": "application/json",
   "idempotency-key": key,
 });
 
 /** Summarizes an error response, such as `409 in-progress, retry after 5 s`. */
-export async function told(answer: Response): Promise<string> {
-  const { code } = (await answer.json()) as { code: string };
-  const retryAfter = answer.headers.get("retry-after");
-  return `${answer.status} ${code}${retryAfter === null ? "" : `, retry after ${retryAfter} s`}`;
+export async function summarizeError(response: Response): Promise<string> {
+  const { code } = (await response.json()) as { code: string };
+  const retryAfter = response.headers.get("retry-after");
+  return `${response.status} ${code}${retryAfter === null ? "" : `, retry after ${retryAfter} s`}`;
 }
 
 /** Creates an app whose handler is blocked mid-request until the test calls `open`. */
 export async function busyApp(
   fixture: Fixture,
   { work = (c) => c.text("done"), ...options }: AppOptions = {},
-  request?: Sent,
+  request?: RequestSpec,
 ): Promise<App & { readonly first: Promise<Response>; open(): void }> {
-  const [begun, door] = [gate(), gate()];
-  const app = appOver(fixture, {
+  const [started, mayFinish] = [gate(), gate()];
+  const app = createPaymentApp(fixture, {
     ...options,
     work: async (c, run) => {
-      begun.open();
-      await door.opened;
+      started.open();
+      await mayFinish.opened;
       return work(c, run);
     },
   });
   const first = app.send(request);
-  await begun.opened;
-  return { ...app, first, open: door.open };
+  await started.opened;
+  return { ...app, first, open: mayFinish.open };
 }

@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn, serveApp } from "./app.ts";
+import { headersForAnn, serveApp } from "./app.ts";
 
 /** Middleware that always runs the handler. */
 const guard = idempotency({
@@ -38,7 +38,7 @@ it.each([
       async (c) => c.json(await c.req.json()),
     );
     await using server = await serveApp(app, options);
-    const request = { method: "POST", headers: byAnn(), body: '{"a":1}' };
+    const request = { method: "POST", headers: headersForAnn(), body: '{"a":1}' };
     for (const path of ["json", "raw", "validated"]) {
       const answer = await fetch(`${server.url}/${path}`, request);
       expect([path, answer.status, await answer.text()]).toEqual([path, 200, '{"a":1}']);
@@ -146,7 +146,7 @@ onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) =
     ["a mounted app with its own onError", mounted],
   ])("accepts a corrected request with the same key after validation fails, with %s", async (_, create) => {
     const app = create();
-    const headers = byAnn();
+    const headers = headersForAnn();
     const send = async (postcode: string) =>
       (await app.request("/orders", { method: "POST", headers, body: JSON.stringify({ postcode }) })).status;
     expect([await send("1011"), await send("10115"), await send("10115"), await send("10117")]).toEqual([
@@ -162,7 +162,7 @@ onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) =
     const part = new Hono().post("/orders", idempotent(), (c) => c.json({ run: ++runs }, 400));
     part.onError((_, c) => c.text("", 500));
     const app = new Hono().route("/", part).all("*", (c) => c.text("a later route", 404));
-    const headers = byAnn();
+    const headers = headersForAnn();
     const send = async () => (await app.request("/orders", { method: "POST", headers })).json();
     expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
   });
@@ -181,7 +181,7 @@ onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) =
       let runs = 0;
       const app = new Hono().on(method, path, idempotent(), (c, _next) => c.json({ run: ++runs }, 402));
       app.on(later[0], later[1], (c) => c.text("a later route", 404));
-      const headers = byAnn();
+      const headers = headersForAnn();
       const send = async () => (await app.request("/orders/7", { method: "POST", headers })).json();
       expect([await send(), await send()]).toEqual([{ run: 1 }, { run: 1 }]);
     },
@@ -216,7 +216,7 @@ onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) =
           .post(laterPath, take);
       for (const app of [routes(), new Hono().route("/", routes())]) {
         charge.mockClear();
-        const headers = byAnn();
+        const headers = headersForAnn();
         const send = () => app.request("/orders/new", { method: "POST", headers });
         const [first, again] = [await send(), await send()];
         expect([again.status, again.headers.get("idempotent-replayed")]).toEqual([first.status, "true"]);
@@ -236,7 +236,7 @@ onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) =
       const check: MiddlewareHandler = async (c, next) =>
         (await c.req.text()) === "bad" ? c.text("refused", status) : next();
       const app = new Hono().post("/orders", idempotent(), check, take);
-      const headers = byAnn();
+      const headers = headersForAnn();
       const send = async (body: string) =>
         (await app.request("/orders", { method: "POST", headers, body })).status;
       expect([await send("bad"), await send("good")]).toEqual([status, then]);

@@ -6,7 +6,7 @@ import { type IdempotentOptions, idempotent, idempotentRun } from "../../package
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { current, storeOf } from "../support/mixed-versions.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 // Tests `commit()` and nested wrappers with fetch handlers. See adapters/commit.test.ts for other frameworks.
 
@@ -21,7 +21,7 @@ function commit(request: Request): void {
 
 /** Returns a function that sends a request, always with the same key, and summarizes the response. */
 function callerOf(route: Route) {
-  const headers = byAnn();
+  const headers = headersForAnn();
   return async (user = "ann") => {
     const response = await route(
       new Request("http://app/pay", { method: "POST", headers: { ...headers, user } }),
@@ -138,7 +138,10 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
       paying.open();
       return new Response(commit(request) ?? "paid");
     }, byUser);
-    const request = new Request("http://app/pay", { method: "POST", headers: { ...byAnn(), user: "ann" } });
+    const request = new Request("http://app/pay", {
+      method: "POST",
+      headers: { ...headersForAnn(), user: "ann" },
+    });
     await expect(pass([reserve, pay], request)).rejects.toThrow(
       /multiple handlers, each with its own wrapper/,
     );
@@ -147,7 +150,7 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   it("commit() succeeds if the same Request object is sent again after a 429", async () => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "paid"));
     const route = wrap(pay.mockResolvedValueOnce(new Response(null, { status: 429 })));
-    const request = new Request("http://app/pay", { method: "POST", headers: byAnn() });
+    const request = new Request("http://app/pay", { method: "POST", headers: headersForAnn() });
     expect([(await route(request)).status, (await route(request)).status]).toEqual([429, 200]);
   });
 
@@ -261,7 +264,7 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
     const cookies = { "set-cookie": cookie, "x-middleware-set-cookie": cookie, "x-session": cookie };
     const others = { "x-cookie-consent": "yes", location: "/orders/1" };
     const route = wrap(async () => new Response(null, { headers: { ...cookies, ...others } }));
-    const request = new Request("http://app/sign-up", { method: "POST", headers: byAnn() });
+    const request = new Request("http://app/sign-up", { method: "POST", headers: headersForAnn() });
     const [first, again] = [await route(request.clone()), await route(request)];
     expect(Object.fromEntries(first.headers)).toEqual({ ...cookies, ...others });
     expect(Object.fromEntries(again.headers)).toEqual({ ...others, "idempotent-replayed": "true" });

@@ -4,14 +4,14 @@ import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { current, storeOf } from "../support/mixed-versions.ts";
-import { byAnn, told } from "./app.ts";
+import { headersForAnn, summarizeError } from "./app.ts";
 
 onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
   const newOnce = () => createOnce({ store: storeOf(current, fixture) });
 
   /** A route that confirms any code except "wrong". All requests use the same key. */
   function route(answerWrong: () => Response) {
-    const headers = byAnn();
+    const headers = headersForAnn();
     const runs: string[] = [];
     async function confirm(request: Request): Promise<Response> {
       const code = await request.text();
@@ -32,7 +32,7 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
       for (const code of ["wrong", "wrong", "wrong too", "right", "wrong", "wrong too", "right"])
         statuses.push((await send(code)).status);
       expect(statuses).toEqual([status, status, status, 200, status, status, 200]);
-      expect(await told(await send("another"))).toBe("422 key-reused");
+      expect(await summarizeError(await send("another"))).toBe("422 key-reused");
       expect(runs).toEqual(["wrong", "wrong too", "right"]);
     },
   );
@@ -42,7 +42,7 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
     async (status) => {
       const { send, runs } = route(withStatus(status));
       await send("wrong");
-      expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+      expect([await summarizeError(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
     },
   );
 
@@ -51,7 +51,7 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
       throw Object.assign(new Error("NEXT_REDIRECT"), { digest: "NEXT_REDIRECT;replace;/thanks;307;" });
     });
     await expect(send("wrong")).rejects.toThrow("NEXT_REDIRECT");
-    expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+    expect([await summarizeError(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
   });
 
   it("runs only one of several concurrent corrected requests", async () => {

@@ -4,9 +4,9 @@ import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { lockService, type RequestEvent } from "../../packages/service/server/index.ts";
-import { AS_OPERATOR, OPERATOR } from "../../packages/service/server/test-service.ts";
+import { AS_OPERATOR, OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 /** A second copy of the same Hono version. The CommonJS build has its own classes and symbols. */
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };
@@ -24,7 +24,7 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
       validator("json", (order, c) => (order === "bad" ? c.text("bad", 400) : order)),
       (c) => c.json({ run: ++runs }, 201),
     );
-    const headers = byAnn();
+    const headers = headersForAnn();
     const send = async (order: string) => {
       const body = JSON.stringify(order);
       const response = await app.request("/orders", { method: "POST", headers, body });
@@ -52,7 +52,7 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
       return next();
     });
     app.post("/orders", idempotency({ store: restStore(redis()) }), (c) => c.redirect("/orders/1", 303));
-    const { status, headers } = await app.request("/orders", { method: "POST", headers: byAnn() });
+    const { status, headers } = await app.request("/orders", { method: "POST", headers: headersForAnn() });
     expect([status, headers.get("location")]).toEqual([303, "/orders/1"]);
   });
 
@@ -61,7 +61,7 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
     const onEvent = (event: { type: string }) =>
       event.type === "request" && routes.push((event as RequestEvent).route);
     const app = new other.Hono();
-    app.route("/locks", lockService({ redis: redis(), operatorKey: OPERATOR, onEvent, history: false }));
+    app.route("/locks", lockService({ redis: redis(), operatorKey: OPERATOR_KEY, onEvent, history: false }));
     expect((await app.request("/locks/v1/locks/a", AS_OPERATOR)).status).toBe(200);
     expect(routes).toEqual(["/locks/v1/locks/{name}"]);
   });

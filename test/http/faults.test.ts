@@ -5,21 +5,28 @@ import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
-import { waitingFor } from "../../packages/service/server/test-service.ts";
+import { createExecutionContext } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { type AppOptions, appOver, busyApp, byAnn, type Sent, told } from "./app.ts";
+import {
+  type AppOptions,
+  busyApp,
+  createPaymentApp,
+  headersForAnn,
+  type RequestSpec,
+  summarizeError,
+} from "./app.ts";
 
 const SHORT = { ttlMs: 800, waitMs: 0 };
 const isEval = (commands: readonly (readonly string[])[]) => /^EVAL/i.test(commands[0]?.[0] ?? "");
 
 onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture) => {
   it("P3 runs the handler exactly once, no matter which reply from the store is lost", async () => {
-    const calm = appOver(fixture);
+    const calm = createPaymentApp(fixture);
     await calm.send();
     const requests = calm.network.requests.filter(({ commands }) => isEval(commands)).length;
     expect(requests).toBeGreaterThanOrEqual(2);
     for (let lost = 0; lost < requests; lost++) {
-      const app = appOver(fixture);
+      const app = createPaymentApp(fixture);
       let seen = 0;
       app.network.fail({ action: "drop-reply", when: (commands) => isEval(commands) && seen++ === lost });
       const [first, second] = [await app.send(), await app.send()];
@@ -28,9 +35,9 @@ onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture)
   });
 
   it("gets 503 without running the handler if the store is unreachable", async () => {
-    const app = appOver(fixture);
+    const app = createPaymentApp(fixture);
     app.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-    expect(await told(await app.send())).toBe("503 unavailable, retry after 1 s");
+    expect(await summarizeError(await app.send())).toBe("503 unavailable, retry after 1 s");
     expect(app.runs.count).toBe(0);
     app.network.clear();
     expect((await app.send()).status).toBe(201);
@@ -53,7 +60,7 @@ onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture)
       if (place === "every()") routes.post("/pay", every(guard, lock, pay));
       else routes.post("/pay", guard, lock, pay);
       const app = place === "a mounted app" ? new Hono().route("/", routes) : routes;
-      const request = { method: "POST", headers: byAnn() };
+      const request = { method: "POST", headers: headersForAnn() };
       network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
       expect(await (await app.request("/pay", request)).text()).toBe("sorry");
       network.clear();
@@ -67,17 +74,17 @@ onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture)
     const runs = { count: 0 };
     const crashed = await busyApp(fixture, { runs, options: { ...SHORT, ...options } });
     crashed.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-    const other = appOver(fixture, { runs, options: { ...SHORT, ...options } });
-    const retry = (request?: Sent) => other.send({ key: crashed.key, ...request });
-    expect(await told(await retry())).toBe("409 in-progress, retry after 1 s");
+    const other = createPaymentApp(fixture, { runs, options: { ...SHORT, ...options } });
+    const retry = (request?: RequestSpec) => other.send({ key: crashed.key, ...request });
+    expect(await summarizeError(await retry())).toBe("409 in-progress, retry after 1 s");
     await new Promise((resolve) => setTimeout(resolve, SHORT.ttlMs + 100));
     return { runs, retry };
   }
 
   it("gets 409 answer-not-kept on retry after a crash, without rerunning the handler", async () => {
     const { runs, retry } = await afterCrash({});
-    expect(await told(await retry({ body: "[]" }))).toBe("422 key-reused");
-    for (let i = 0; i < 2; i++) expect(await told(await retry())).toBe("409 answer-not-kept");
+    expect(await summarizeError(await retry({ body: "[]" }))).toBe("422 key-reused");
+    for (let i = 0; i < 2; i++) expect(await summarizeError(await retry())).toBe("409 answer-not-kept");
     expect(runs.count).toBe(1);
   });
 
@@ -88,8 +95,8 @@ onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture)
 
   it("gets 409 answer-not-kept on retry if the handler ran longer than lockAtMostForMs", async () => {
     const app = await busyApp(fixture, { options: { lockAtMostForMs: 1000 } });
-    expect(await told(await app.first)).toBe("503 lost, retry after 1 s");
-    expect(await told(await app.send())).toBe("409 answer-not-kept");
+    expect(await summarizeError(await app.first)).toBe("503 lost, retry after 1 s");
+    expect(await summarizeError(await app.send())).toBe("409 answer-not-kept");
     expect(app.runs.count).toBe(1);
     app.open();
   });
@@ -144,8 +151,8 @@ onEveryEngine("when the store stops responding after the handler has done its wo
       }),
     );
     const left: Promise<unknown>[] = [];
-    const request = { method: "POST", headers: byAnn() };
-    const post = (path: string) => app.request(path, request, {}, waitingFor(left));
+    const request = { method: "POST", headers: headersForAnn() };
+    const post = (path: string) => app.request(path, request, {}, createExecutionContext(left));
     return { post, network, left };
   }
 

@@ -7,14 +7,14 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn, told } from "./app.ts";
+import { headersForAnn, summarizeError } from "./app.ts";
 
 // Tests behavior specific to the fetch handler wrapper. See adapters/ for cases common to all wrappers.
 
 const PATIENCE = { timeout: 15_000, interval: 100 };
 
 function requests(init: RequestInit = {}): (changes?: RequestInit) => Request {
-  const headers = byAnn();
+  const headers = headersForAnn();
   return (changes) =>
     new Request("http://app/orders", { method: "POST", headers, body: "{}", ...init, ...changes });
 }
@@ -134,7 +134,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
       waitMs: 10_000,
     });
     const request = requests();
-    expect(await told(await handle(request()))).toBe("504 timeout");
+    expect(await summarizeError(await handle(request()))).toBe("504 timeout");
     open();
     expect([await (await handle(request())).text(), runs.mock.calls.length]).toEqual(["paid", 1]);
   });
@@ -145,7 +145,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const { handle } = wrap(() => new Response(readable.pipeThrough(new TextEncoderStream())));
     const request = requests();
     const first = await handle(request());
-    expect(await told(await handle(request()))).toMatch(/^409 in-progress/);
+    expect(await summarizeError(await handle(request()))).toMatch(/^409 in-progress/);
     // The client disconnects.
     void first.body?.cancel();
     await writer.write("paid");
@@ -163,7 +163,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const first = crashed.handle(request());
     await begun.opened;
     disconnect(crashed.network);
-    expect(await told(await first)).toBe("503 lost, retry after 1 s");
+    expect(await summarizeError(await first)).toBe("503 lost, retry after 1 s");
     const other = wrap(() => new Response(null, { status: 201 }), { waitMs: 5000, ...options });
     expect((await other.handle(request())).status).toBe(status);
   });
@@ -198,18 +198,18 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
       );
     }
     for (const method of ["POST", "PUT"])
-      expect(await told(await deliver(0, "forged", method))).toBe("400 key-missing");
+      expect(await summarizeError(await deliver(0, "forged", method))).toBe("400 key-missing");
     expect(network.requests).toEqual([]);
     expect([(await deliver(1)).status, (await deliver(2)).status]).toEqual([500, 200]);
     expect(await (await deliver(3)).json()).toEqual({ id, delivery: 2 });
-    expect(await told(await deliver(2, "forged"))).toBe("400 key-missing");
+    expect(await summarizeError(await deliver(2, "forged"))).toBe("400 key-missing");
     expect(runs).toHaveBeenCalledTimes(2);
   });
 
   it("returns 401 if the inner of two nested wrappers can't identify the caller", async () => {
     const forAdmins = wrap(() => new Response(), { scope: () => undefined });
     const { handle } = wrap(forAdmins.handle);
-    expect(await told(await handle(requests()()))).toBe("401 caller-unknown");
+    expect(await summarizeError(await handle(requests()()))).toBe("401 caller-unknown");
     expect(forAdmins.runs).not.toHaveBeenCalled();
   });
 
@@ -219,11 +219,11 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     await read.text();
     await expect(handle(read)).rejects.toThrow(/already read.*request\.clone\(\)/);
     const signedOut = requests({ headers: { "idempotency-key": "k" } })();
-    expect(await told(await handle(signedOut))).toBe("401 caller-unknown");
+    expect(await summarizeError(await handle(signedOut))).toBe("401 caller-unknown");
     await expect(handle({ headers: {} } as never)).rejects.toThrow("holdfast/idempotency/express");
     expect(network.requests).toEqual([]);
     const withObjectKey = wrap(() => new Response(), { key: () => ({}) as never });
-    expect(await told(await withObjectKey.handle(requests()()))).toBe("400 key-malformed");
+    expect(await summarizeError(await withObjectKey.handle(requests()()))).toBe("400 key-malformed");
     expect(() => idempotent({} as never)).toThrow("idempotent(handler, options)");
     expect(() => wrap(() => new Response(), { scope: "ann" as never })).toThrow("scope");
     expect(() => wrap(() => new Response(), { env: {} })).toThrow('"store" or "env"');

@@ -6,21 +6,21 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { fails } from "../cron/client.ts";
+import { throwing } from "../cron/client.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { type AppOptions, appOver, busyApp, type Sent, told } from "./app.ts";
+import { type AppOptions, busyApp, createPaymentApp, type RequestSpec, summarizeError } from "./app.ts";
 
 onEveryEngine("Hono's idempotency() middleware", (fixture) => {
   it("runs the handler once, and replays its status, body, and headers except Set-Cookie", async () => {
-    const app = appOver(fixture);
+    const app = createPaymentApp(fixture);
     const first = await app.send();
     expect(first.headers.get("set-cookie")).toBe("session=secret");
     expect(first.headers.has("idempotent-replayed")).toBe(false);
     // Also retry from another process, and with the key unquoted, as many clients send it.
     for (const [from, sent] of [
       [app, app.key],
-      [appOver(fixture, { runs: app.runs }), app.key],
+      [createPaymentApp(fixture, { runs: app.runs }), app.key],
       [app, app.key.slice(1, -1)],
     ] as const) {
       const answer = await from.send({ key: sent });
@@ -38,15 +38,15 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
 
   it("returns 409 with Retry-After while the first request runs, or 422 if the body differs", async () => {
     const app = await busyApp(fixture);
-    expect(await told(await app.send())).toBe("409 in-progress, retry after 5 s");
-    expect(await told(await app.send({ body: "[]" }))).toBe("422 key-reused");
+    expect(await summarizeError(await app.send())).toBe("409 in-progress, retry after 5 s");
+    expect(await summarizeError(await app.send({ body: "[]" }))).toBe("422 key-reused");
     app.open();
     expect((await app.first).status).toBe(200);
     expect(app.runs.count).toBe(1);
   });
 
   it("returns 422 if the key is reused with a different body, path, query, method, or content type", async () => {
-    const app = appOver(fixture);
+    const app = createPaymentApp(fixture);
     await app.send({ body: '{"amount":1}' });
     const same = { body: '{"amount":1}' };
     const others = [
@@ -57,13 +57,13 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
       { ...same, method: "PUT" },
       { ...same, headers: { "content-type": "text/plain" } },
     ];
-    for (const other of others) expect(await told(await app.send(other))).toBe("422 key-reused");
+    for (const other of others) expect(await summarizeError(await app.send(other))).toBe("422 key-reused");
     expect((await app.send(same)).status).toBe(201);
     expect(app.runs.count).toBe(1);
   });
 
   it("scopes keys per caller, and returns 401 if the caller can't be identified", async () => {
-    const app = appOver(fixture, { work: (c) => c.text(c.req.header("authorization") ?? "") });
+    const app = createPaymentApp(fixture, { work: (c) => c.text(c.req.header("authorization") ?? "") });
     expect(await (await app.send({ user: "ann" })).text()).toBe("Bearer ann");
     expect(await (await app.send({ user: "bob" })).text()).toBe("Bearer bob");
     expect(await (await app.send({ user: "ann" })).text()).toBe("Bearer ann");
@@ -73,9 +73,9 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
       method: "POST",
       headers: { "idempotency-key": app.key },
     });
-    expect([await told(anonymous), app.runs.count]).toEqual(["401 caller-unknown", 2]);
+    expect([await summarizeError(anonymous), app.runs.count]).toEqual(["401 caller-unknown", 2]);
 
-    const anyone = appOver(fixture, { options: { scope: () => "anyone" } });
+    const anyone = createPaymentApp(fixture, { options: { scope: () => "anyone" } });
     await anyone.send({ user: "ann" });
     expect((await anyone.send({ user: "bob" })).headers.get("idempotent-replayed")).toBe("true");
   });
@@ -83,8 +83,8 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
   it.each([undefined, null, "", false, Number.NaN, "user:undefined", "null/7", "[object Object]"])(
     "returns 401 caller-unknown if scope returns %o",
     async (user) => {
-      const app = appOver(fixture, { options: { scope: () => user as string } });
-      expect([await told(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);
+      const app = createPaymentApp(fixture, { options: { scope: () => user as string } });
+      expect([await summarizeError(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);
     },
   );
 
@@ -92,7 +92,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     "accepts the email address %s as a scope and as a key",
     async (text) => {
       const key = `${fixture.name()}:${text}`;
-      const app = appOver(fixture, { options: { scope: () => text, key: () => key } });
+      const app = createPaymentApp(fixture, { options: { scope: () => text, key: () => key } });
       expect([(await app.send()).status, app.runs.count]).toEqual([201, 1]);
     },
   );
@@ -108,14 +108,15 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     "john.null@example.com:null",
     "ann@example.com-null",
   ])("rejects %s as a scope and as a key because it looks built from a missing value", async (text) => {
-    const send = (options: NonNullable<AppOptions["options"]>) => appOver(fixture, { options }).send();
-    expect(await told(await send({ scope: () => text }))).toBe("401 caller-unknown");
-    expect(await told(await send({ key: () => text }))).toBe("400 key-missing");
+    const send = (options: NonNullable<AppOptions["options"]>) =>
+      createPaymentApp(fixture, { options }).send();
+    expect(await summarizeError(await send({ scope: () => text }))).toBe("401 caller-unknown");
+    expect(await summarizeError(await send({ key: () => text }))).toBe("400 key-missing");
   });
 
   it("provides a scopedKey that is stable across retries and differs by caller and key", async () => {
-    const app = appOver(fixture, { work: (c, run) => c.text(run?.scopedKey ?? "", 503) });
-    const scopedKey = async (sent: Sent) => (await app.send(sent)).text();
+    const app = createPaymentApp(fixture, { work: (c, run) => c.text(run?.scopedKey ?? "", 503) });
+    const scopedKey = async (sent: RequestSpec) => (await app.send(sent)).text();
     const first = await scopedKey({});
     expect(first).toMatch(/^[0-9a-f]{32}$/);
     expect([await scopedKey({}), app.runs.count]).toEqual([first, 2]);
@@ -140,12 +141,12 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
   });
 
   it("returns 400 for a malformed key, and for a missing key on POST or PATCH unless required is false", async () => {
-    const app = appOver(fixture);
-    expect(await told(await app.send({ key: null }))).toBe("400 key-missing");
-    expect(await told(await app.send({ key: null, method: "PATCH" }))).toBe("400 key-missing");
+    const app = createPaymentApp(fixture);
+    expect(await summarizeError(await app.send({ key: null }))).toBe("400 key-missing");
+    expect(await summarizeError(await app.send({ key: null, method: "PATCH" }))).toBe("400 key-missing");
     const malformed = ['""', "", '"', '"a', '"a", "b"', "a, b", '"a"b', '"\\a"'];
     for (const bad of [...malformed, `"${"k".repeat(256)}"`])
-      expect(await told(await app.send({ key: bad })), bad).toBe("400 key-malformed");
+      expect(await summarizeError(await app.send({ key: bad })), bad).toBe("400 key-malformed");
     expect(app.runs.count).toBe(0);
 
     for (const good of [`"${"k".repeat(255)}"`, '"a \\"quoted\\\\ one"', ' "spaced" ', '"with";parameters=1'])
@@ -153,13 +154,13 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     for (const bare of ["order #7", "ann@example.com|1", "{8E03978E-40D5}", "käse", "1,2"])
       expect((await app.send({ key: bare, user: crypto.randomUUID() })).status, bare).toBe(201);
     for (const method of ["PUT", "DELETE"]) expect((await app.send({ key: null, method })).status).toBe(201);
-    const optional = appOver(fixture, { options: { required: false } });
+    const optional = createPaymentApp(fixture, { options: { required: false } });
     expect((await optional.send({ key: null })).headers.get("x-run")).toBe("1");
     expect((await optional.send({ key: null })).headers.get("x-run")).toBe("2");
   });
 
   it("passes GET, HEAD, and OPTIONS requests through without contacting the store", async () => {
-    const app = appOver(fixture);
+    const app = createPaymentApp(fixture);
     for (const method of ["GET", "HEAD", "OPTIONS"]) await app.send({ method });
     expect([app.runs.count, app.network.requests.length]).toEqual([3, 0]);
   });
@@ -174,7 +175,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
       new Response("done", { status: 200 }),
       new Response("never", { status: 200 }),
     ];
-    const app = appOver(fixture, { work: () => answers.shift() as Response });
+    const app = createPaymentApp(fixture, { work: () => answers.shift() as Response });
     const got: string[] = [];
     for (let i = 0; i < 7; i++) got.push(await (await app.send()).text());
     expect(got).toEqual([
@@ -192,7 +193,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     ["by default", {}],
     ["even if remember returns false", { remember: () => false }],
   ])("replays a 202 with Retry-After %s", async (_, options) => {
-    const app = appOver(fixture, { options, work: (c) => c.json({}, 202, { "retry-after": "5" }) });
+    const app = createPaymentApp(fixture, { options, work: (c) => c.json({}, 202, { "retry-after": "5" }) });
     expect([(await app.send()).status, (await app.send()).status, app.runs.count]).toEqual([202, 202, 1]);
   });
 
@@ -200,15 +201,15 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     const failures: [number, () => Response][] = [
       [404, () => Response.json({ error: "no such account" }, { status: 404 })],
       [500, () => new Response("broken", { status: 500 })],
-      [500, fails("boom")],
+      [500, throwing("boom")],
     ];
     for (const [status, work] of failures) {
-      const app = appOver(fixture, { work });
+      const app = createPaymentApp(fixture, { work });
       app.hono.onError((_, c) => c.text("caught", 500));
       const [first, again] = [await app.send(), await app.send()];
       expect([again.status, await again.text(), app.runs.count]).toEqual([status, await first.text(), 1]);
 
-      const knows = appOver(fixture, { work, options: { remember: ({ ok }) => ok } });
+      const knows = createPaymentApp(fixture, { work, options: { remember: ({ ok }) => ok } });
       knows.hono.onError((_, c) => c.text("caught", 500));
       for (let i = 0; i < 2; i++) await knows.send();
       expect(knows.runs.count).toBe(2);
@@ -225,7 +226,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
       ["", null, 204],
     ];
     for (const [type, body, status] of bodies) {
-      const app = appOver(fixture, {
+      const app = createPaymentApp(fixture, {
         work: () => new Response(body, { status, ...(type && { headers: { "content-type": type } }) }),
       });
       const sent = { body: binary, headers: { "content-type": "application/octet-stream" } };
@@ -240,7 +241,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
 
   it("tells a retry that the stream may not have finished while an event stream is still open", async () => {
     const { opened, open } = gate();
-    const app = appOver(fixture, { work: (c) => streamSSE(c, () => opened) });
+    const app = createPaymentApp(fixture, { work: (c) => streamSSE(c, () => opened) });
     const first = await app.send();
     expect(await (await app.send()).json()).toMatchObject({
       code: "answer-not-kept",
@@ -266,14 +267,14 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
         ),
     ];
     for (const work of works) {
-      const app = appOver(fixture, { work });
+      const app = createPaymentApp(fixture, { work });
       const first = await app.send();
       expect(Buffer.from(await first.arrayBuffer()).equals(long)).toBe(true);
-      expect(await told(await app.send())).toBe("409 answer-not-kept");
+      expect(await summarizeError(await app.send())).toBe("409 answer-not-kept");
       expect(app.runs.count).toBe(1);
     }
 
-    const app = appOver(fixture, {
+    const app = createPaymentApp(fixture, {
       work: (c) =>
         streamSSE(c, async (stream) => {
           await stream.writeSSE({ data: "one" });
@@ -286,25 +287,25 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
     expect(new TextDecoder().decode((await reader.read()).value)).toBe("data: one\n\n");
     open();
     expect(new TextDecoder().decode((await reader.read()).value)).toBe("data: two\n\n");
-    expect(await told(await app.send())).toBe("409 answer-not-kept");
+    expect(await summarizeError(await app.send())).toBe("409 answer-not-kept");
     expect(app.runs.count).toBe(1);
   });
 
   it("returns 413 if the request body exceeds maxRequestBytes", async () => {
-    const app = appOver(fixture, { options: { maxRequestBytes: 100 } });
+    const app = createPaymentApp(fixture, { options: { maxRequestBytes: 100 } });
     expect((await app.send({ body: "x".repeat(100) })).status).toBe(201);
-    expect(await told(await app.send({ body: "x".repeat(101) }))).toBe("413 body-too-large");
+    expect(await summarizeError(await app.send({ body: "x".repeat(101) }))).toBe("413 body-too-large");
     expect(app.runs.count).toBe(1);
   });
 
   it("links to documentation in error responses, as the IETF Idempotency-Key draft requires", async () => {
-    const refusal = async (options: NonNullable<AppOptions["options"]>, request: Sent) => {
-      const answer = await appOver(fixture, { options }).send(request);
+    const refusal = async (options: NonNullable<AppOptions["options"]>, request: RequestSpec) => {
+      const answer = await createPaymentApp(fixture, { options }).send(request);
       const { type } = (await answer.json()) as { type: string };
       expect(answer.headers.get("content-language")).toBe("en");
       return `${answer.status} ${type} ${answer.headers.get("link")}`;
     };
-    const { key, send } = appOver(fixture);
+    const { key, send } = createPaymentApp(fixture);
     await send();
     const draft = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/";
     const described = (url: string) => `<${url}>; rel="describedby"; type="text/html"`;

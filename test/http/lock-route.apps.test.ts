@@ -5,7 +5,7 @@ import { createLocks, type Lease, LockLostError, restStore } from "../../package
 import { type LockRouteOptions, lockRoute, type RouteLocks } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { serveApp, told } from "./app.ts";
+import { serveApp, summarizeError } from "./app.ts";
 
 onRealEngine("lockRoute", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
@@ -61,12 +61,12 @@ onRealEngine("lockRoute", (fixture) => {
     const { post } = appWith((c) => c.text("in"));
     const id = fixture.name();
     await using _mine = await locks().acquire(`invoice:${id}`, { ttlMs: 1500 });
-    expect(await told(await post(id))).toBe("409 held, retry after 2 s");
+    expect(await summarizeError(await post(id))).toBe("409 held, retry after 2 s");
     expect((await post(fixture.name())).status).toBe(200);
 
     const dead = restStore({ url: "http://127.0.0.1:9", token: TOKEN, timeoutMs: 200 });
     const refused = await appWith((c) => c.text("in"), { store: dead }).post(id);
-    expect(await told(refused)).toBe("503 unavailable, retry after 1 s");
+    expect(await summarizeError(refused)).toBe("503 unavailable, retry after 1 s");
   });
 
   it("holds the lock until a streamed body has ended", async () => {
@@ -228,7 +228,7 @@ onRealEngine("lockRoute", (fixture) => {
     );
     const answer = await post(id);
     expect(answer.headers.has("location")).toBe(false);
-    expect(await told(answer)).toBe("503 lost, retry after 1 s");
+    expect(await summarizeError(answer)).toBe("503 lost, retry after 1 s");
     expect(seen).toEqual([expect.any(LockLostError)]);
   });
 

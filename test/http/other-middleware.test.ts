@@ -12,7 +12,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { type AppOptions, appOver, byAnn, told } from "./app.ts";
+import { type AppOptions, createPaymentApp, headersForAnn, summarizeError } from "./app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;
 
@@ -29,7 +29,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     around: Around,
     work: AppOptions["work"] = (c) => c.json({ paid: true }, 201),
     options: AppOptions["options"] = {},
-  ) => appOver(fixture, { around, work, options });
+  ) => createPaymentApp(fixture, { around, work, options });
 
   const late = (answer: () => Response) => async () => {
     await pause(1500);
@@ -49,7 +49,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       late(() => Response.json({ paid: true }, { status: 201, headers: { location: "/payments/1" } })),
     );
     expect([408, 503, 504]).toContain((await send()).status);
-    expect(await told(await send())).toBe("409 in-progress, retry after 5 s");
+    expect(await summarizeError(await send())).toBe("409 in-progress, retry after 5 s");
     const again = await vi.waitFor(async () => {
       const answer = await send();
       expect(answer.status).toBe(201);
@@ -69,7 +69,10 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       { lockAtMostForMs: 3000 },
     );
     expect((await send()).status).toBe(504);
-    await vi.waitFor(async () => expect(await told(await send())).toBe("409 answer-not-kept"), PATIENCE);
+    await vi.waitFor(
+      async () => expect(await summarizeError(await send())).toBe("409 answer-not-kept"),
+      PATIENCE,
+    );
     expect(runs.count).toBe(1);
   });
 
@@ -93,7 +96,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
   it("the client gets 504 after timeoutMs, and a retry gets the handler's response", async () => {
     const work = late(() => Response.json({ paid: true }, { status: 201 }));
     const { runs, send } = payments((guard) => [guard], work, { timeoutMs: 500, waitMs: 5000 });
-    expect(await told(await send())).toBe("504 timeout");
+    expect(await summarizeError(await send())).toBe("504 timeout");
     expect([await (await send()).json(), runs.count]).toEqual([{ paid: true }, 1]);
   });
 
@@ -120,7 +123,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       });
       app.route("/", mounted);
       if (shape.includes("catch-all")) app.all("*", (c) => c.text("no such page", 404));
-      const request = { method: "POST", headers: byAnn(), body: "{}" };
+      const request = { method: "POST", headers: headersForAnn(), body: "{}" };
       const send = async () => (await app.request("/pay", request)).status;
       expect([await send(), await send()]).toEqual([status, retried]);
     });
@@ -131,7 +134,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     const charge = vi.fn(() => pause(600).then(() => Promise.reject(new Error("half done"))));
     const mounted = new Hono().onError((_, c) => c.text("sorry", 500)).post("/pay", charge);
     const app = new Hono().use(timeout(200, tryAgain), idempotency({ store })).route("/", mounted);
-    const request = { method: "POST", headers: byAnn() };
+    const request = { method: "POST", headers: headersForAnn() };
     expect((await app.request("/pay", request)).status).toBe(503);
     await pause(1000);
     expect((await app.request("/pay", request)).status).toBe(500);
@@ -156,7 +159,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       const routes = whose === "the app" ? app : new Hono();
       routes.onError((_, c) => c.text("sorry", status, { "retry-after": "1" })).post("/pay", charge);
       if (routes !== app) app.route("/", routes);
-      const request = { method: "POST", headers: byAnn() };
+      const request = { method: "POST", headers: headersForAnn() };
       for (let i = 0; i < 2; i++) expect(await (await app.request("/pay", request)).text()).toBe("sorry");
       expect(charge).toHaveBeenCalledTimes(runs);
     });
@@ -391,14 +394,14 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const signed = idempotency({ store, key: () => undefined }) as MiddlewareHandler;
     const { runs, send } = payments((guard) => [guard, signed]);
-    expect([await told(await send()), runs.count]).toEqual(["400 key-missing", 0]);
+    expect([await summarizeError(await send()), runs.count]).toEqual(["400 key-missing", 0]);
   });
 
   it("a second idempotency() returns 401 if its own scope option returns undefined", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const forAdmins = idempotency({ store, scope: () => undefined }) as MiddlewareHandler;
     const { runs, send } = payments((guard) => [guard, forAdmins]);
-    expect([await told(await send()), runs.count]).toEqual(["401 caller-unknown", 0]);
+    expect([await summarizeError(await send()), runs.count]).toEqual(["401 caller-unknown", 0]);
   });
 
   it("a timeout combined with the handler in every() doesn't release the key, even with a catch-all route", async () => {
@@ -410,7 +413,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       every(timeout(200, new HTTPException(408)), pay),
     );
     app.all("*", (c) => c.text("no such page", 404));
-    const request = { method: "POST", headers: byAnn() };
+    const request = { method: "POST", headers: headersForAnn() };
     for (let i = 0; i < 2; i++) await app.request("/pay", request);
     expect(pay).toHaveBeenCalledOnce();
   });
@@ -425,7 +428,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
       error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
     );
     expect(await (await send()).text()).toBe("the bank hung up");
-    expect(await told(await send())).toBe("409 answer-not-kept");
+    expect(await summarizeError(await send())).toBe("409 answer-not-kept");
     expect(runs.count).toBe(1);
   });
 
@@ -445,8 +448,8 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     );
     const lost = await send();
     expect(lost.headers.get("access-control-allow-origin")).toBe("*");
-    expect(await told(lost)).toBe("503 lost, retry after 1 s");
-    expect(await told(await send())).toBe("409 answer-not-kept");
+    expect(await summarizeError(lost)).toBe("503 lost, retry after 1 s");
+    expect(await summarizeError(await send())).toBe("409 answer-not-kept");
     expect(runs.count).toBe(1);
   });
 
@@ -475,8 +478,8 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     );
     expect((await worker.send({}, ctx)).status).toBe(504);
     worker.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-    const other = appOver(fixture, { runs: worker.runs });
-    const retry = async () => told(await other.send({ key: worker.key }));
+    const other = createPaymentApp(fixture, { runs: worker.runs });
+    const retry = async () => summarizeError(await other.send({ key: worker.key }));
     await vi.waitFor(async () => expect(await retry()).toBe("409 answer-not-kept"), PATIENCE);
     expect(worker.runs.count).toBe(1);
   });

@@ -9,7 +9,7 @@ import { expect, inject, it } from "vitest";
 import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 // Generates random apps, sends each one the same request repeatedly, and counts what the handler does.
 
@@ -196,7 +196,7 @@ async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
   };
   const name = crypto.randomUUID();
   const app = createApp(drawn, store, name, handler, guard);
-  const request = { method: "POST", headers: byAnn(), body: "{}" };
+  const request = { method: "POST", headers: headersForAnn(), body: "{}" };
   const receive = (response: Response) =>
     (drawn.callerLeaves ? response.body?.cancel() : response.text())?.catch(() => {});
   const sent: Promise<unknown>[] = [];

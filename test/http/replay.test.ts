@@ -4,7 +4,7 @@ import { cors } from "hono/cors";
 import { requestId } from "hono/request-id";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { appOver } from "./app.ts";
+import { createPaymentApp } from "./app.ts";
 
 onEveryEngine("a response replayed by idempotency()", (fixture) => {
   it("has the handler's stored headers, plus fresh headers from earlier middleware", async () => {
@@ -13,7 +13,7 @@ onEveryEngine("a response replayed by idempotency()", (fixture) => {
       return next();
     };
     const own = { etag: '"v1"', "content-disposition": "attachment", "cache-control": "no-store" };
-    const app = appOver(fixture, {
+    const app = createPaymentApp(fixture, {
       around: (guard) => [requestId(), cors({ origin: (origin) => origin }), cached, guard],
       work(c) {
         for (const [name, value] of Object.entries(own)) c.header(name, value);
@@ -36,7 +36,7 @@ onEveryEngine("a response replayed by idempotency()", (fixture) => {
     ["br", brotliCompressSync],
   ])("stays compressed with %s only if the retry's Accept-Encoding allows it", async (encoding, compress) => {
     const compressed = new Uint8Array(compress("paid"));
-    const app = appOver(fixture, {
+    const app = createPaymentApp(fixture, {
       work: () => new Response(compressed, { headers: { "content-encoding": encoding } }),
     });
     async function send(accepted?: string) {
@@ -50,7 +50,7 @@ onEveryEngine("a response replayed by idempotency()", (fixture) => {
   });
 
   it("is returned if the retry has an equivalent Content-Type, but not if it has a different charset", async () => {
-    const app = appOver(fixture);
+    const app = createPaymentApp(fixture);
     const send = async (type: string) => (await app.send({ headers: { "content-type": type } })).status;
     for (const type of [
       "application/json; charset=utf-8",

@@ -8,7 +8,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 // Tests handlers that finish after the client has received a 504.
 
@@ -78,7 +78,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
         }
         const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
         const app = createApp(place, [guard, handler], brotli);
-        const request = { method: "POST", headers: byAnn() };
+        const request = { method: "POST", headers: headersForAnn() };
         const { status, headers } = await app.request("/pay", request);
         expect([status, headers.get("content-type"), headers.get("content-encoding")]).toEqual([
           504,
@@ -107,7 +107,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
         const guard = idempotency({ store: store(), waitMs: 10_000 });
         const lock = lockRoute(fixture.name(), { store: store() });
         const app = createApp(place, [...(where === "between" ? [guard, limit] : [limit, guard]), lock, pay]);
-        const headers = byAnn();
+        const headers = headersForAnn();
         expect((await app.request("/pay", { method: "POST", headers })).status).toBe(504);
         timedOut.open();
         const retried = await app.request("/pay", {
@@ -156,7 +156,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
       const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
       const app = new Hono().onError((_, c) => c.redirect("/sorry"));
       app.post("/pay", guard, (c) => timedOut.opened.then(() => respond(c)));
-      const request = { method: "POST", headers: byAnn() };
+      const request = { method: "POST", headers: headersForAnn() };
       expect((await app.request("/pay", request)).headers.get("location")).toBe("/sorry");
       timedOut.open();
       expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
@@ -177,7 +177,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
       });
     }
     const app = createApp("the app", [guard, handler]);
-    const request = { method: "POST", headers: byAnn() };
+    const request = { method: "POST", headers: headersForAnn() };
     expect((await app.request("/pay", request)).status).toBe(504);
     timedOut.open();
     expect(await (await app.request("/pay", request)).json()).toMatchObject({
@@ -204,7 +204,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
       const app = createApp("the app", [...(where === "behind" ? steps.reverse() : steps), handler]);
       const other = createApp("the app", [lockRoute(name, { store: store(), waitMs: 200 }), fail]);
       const sendToOther = async () => (await other.request("/pay", { method: "POST" })).status;
-      expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+      expect((await app.request("/pay", { method: "POST", headers: headersForAnn() })).status).toBe(504);
       timedOut.open();
       await written.opened;
       expect(await sendToOther()).toBe(409);
@@ -230,7 +230,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
       const guard = idempotency({ store: store(), lockAtMostForMs: 2000 });
       const lock = lockRoute(name, { store: store(), timeoutMs: 50, maxHoldMs: 20_000 });
       const app = createApp("the app", [guard, lock, handler]);
-      expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+      expect((await app.request("/pay", { method: "POST", headers: headersForAnn() })).status).toBe(504);
       timedOut.open();
       await aborted.opened;
       expect(await isHeld(name)).toBe(true);
@@ -260,7 +260,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
           ...(by.includes("alone") ? [] : [idempotency({ store: store(), ...limitOf("idempotency") })]),
           handler,
         ]);
-        expect((await app.request("/pay", { method: "POST", headers: byAnn() })).status).toBe(504);
+        expect((await app.request("/pay", { method: "POST", headers: headersForAnn() })).status).toBe(504);
         expect(await isHeld(name)).toBe(true);
         timedOut.open();
         await written.opened;
@@ -294,7 +294,7 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
         ...(where === "behind" ? [guard, limit] : [limit, guard]),
         every(pay),
       ]);
-      const headers = byAnn();
+      const headers = headersForAnn();
       expect((await app.request("/pay", { method: "POST", headers })).status).toBe(408);
       timedOut.open();
       await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });

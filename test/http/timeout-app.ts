@@ -13,11 +13,11 @@ const store = (c: Context) =>
   restStore({ url: c.req.header("x-gateway") ?? "", token: c.req.header("x-token") ?? "" });
 
 /** Reports this checkpoint to the test and waits for permission to continue. */
-async function reach(c: Context, point: string): Promise<void> {
-  await (await fetch(`${c.req.header("x-points")}/${point}`)).text();
+async function reachCheckpoint(c: Context, checkpoint: string): Promise<void> {
+  await (await fetch(`${c.req.header("x-points")}/${checkpoint}`)).text();
 }
 
-const ENDINGS: Readonly<Record<string, (c: Context) => Response>> = {
+const RESPONDERS: Readonly<Record<string, (c: Context) => Response>> = {
   json: (c) => c.json("paid", 201),
   redirect: (c) => c.redirect("/paid", 303),
   refusal: (c) => c.text("not now", 429),
@@ -34,31 +34,31 @@ const ENDINGS: Readonly<Record<string, (c: Context) => Response>> = {
 function writeSlowly(c: Context, respond: typeof stream): Response {
   return respond(c, async (body) => {
     for (let part = 0; part < 10; part++) await body.write("x".repeat(40_000));
-    await reach(c, "written");
+    await reachCheckpoint(c, "written");
   });
 }
 
 async function handler(c: Context): Promise<Response> {
-  const ending = ENDINGS[c.req.header("x-ending") ?? ""];
-  if (!ending) return c.text("ran");
-  await reach(c, "begun");
-  return ending(c);
+  const responder = RESPONDERS[c.req.header("x-ending") ?? ""];
+  if (!responder) return c.text("ran");
+  await reachCheckpoint(c, "begun");
+  return responder(c);
 }
 
 function createRoutes(): Hono {
-  const keyed = { store, scope: () => "ann", waitMs: 20_000 };
+  const idempotencyOptions = { store, scope: () => "ann", waitMs: 20_000 };
   const name = (c: Context) => c.req.header("idempotency-key") ?? "";
-  const limits: Record<string, MiddlewareHandler[]> = {
-    "/key/timeoutMs": [idempotency({ ...keyed, timeoutMs: TIMEOUT_MS })],
-    "/key/timeout": [idempotency(keyed), timeout(TIMEOUT_MS)],
+  const middlewareByPath: Record<string, MiddlewareHandler[]> = {
+    "/key/timeoutMs": [idempotency({ ...idempotencyOptions, timeoutMs: TIMEOUT_MS })],
+    "/key/timeout": [idempotency(idempotencyOptions), timeout(TIMEOUT_MS)],
     "/lock/timeoutMs": [lockRoute(name, { store, timeoutMs: TIMEOUT_MS })],
     "/lock/timeout": [lockRoute(name, { store }), timeout(TIMEOUT_MS)],
   };
   const routes = new Hono().onError((error, c) =>
     error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
   );
-  for (const [path, steps] of Object.entries(limits))
-    routes.post(path, ...(steps as [MiddlewareHandler]), handler);
+  for (const [path, middleware] of Object.entries(middlewareByPath))
+    routes.post(path, ...(middleware as [MiddlewareHandler]), handler);
   return routes;
 }
 

@@ -5,7 +5,7 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 // `c.status()` persists for the whole request, so a timeout's status can leak into the handler's response.
 
@@ -37,7 +37,7 @@ onEveryEngine("Hono's idempotency() when a timeout sets c.status()", (fixture) =
     function createCaller(steps: unknown[], onError = withStatus) {
       const routes = new Hono().onError(onError).post("/pay", ...(steps as [Handler]));
       const app = place === "the app" ? routes : new Hono().route("/", routes);
-      const headers = byAnn();
+      const headers = headersForAnn();
       async function send(more = {}) {
         const response = await app.request("/pay", { method: "POST", headers: { ...headers, ...more } });
         return [response.status, await response.text()];

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { told } from "./app.ts";
+import { summarizeError } from "./app.ts";
 
 // With the options a webhook needs, the key is the only check before the handler runs.
 
@@ -23,7 +23,7 @@ it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
   "an idempotent webhook returns 400 for the key %s, which looks built from a missing field",
   async (key) => {
     const { fulfil, deliver } = webhook(() => key);
-    expect(await told(await deliver())).toBe("400 key-missing");
+    expect(await summarizeError(await deliver())).toBe("400 key-missing");
     expect(fulfil).not.toHaveBeenCalled();
   },
 );
@@ -34,7 +34,7 @@ it('an idempotent webhook accepts a key that contains "null" only inside a longe
 
 it("an idempotent webhook requires a key for an OPTIONS request with a body but no Content-Length", async () => {
   const { fulfil, deliver } = webhook(() => undefined);
-  expect(await told(await deliver({ method: "OPTIONS" }))).toBe("400 key-missing");
+  expect(await summarizeError(await deliver({ method: "OPTIONS" }))).toBe("400 key-missing");
   expect(fulfil).not.toHaveBeenCalled();
   // Some servers give a preflight an empty body.
   expect((await deliver({ method: "OPTIONS", body: "" })).status).toBe(200);

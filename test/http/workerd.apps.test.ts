@@ -7,7 +7,7 @@ import { TOKEN } from "../support/fixture.ts";
 import { serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
-import { byAnn } from "./app.ts";
+import { headersForAnn } from "./app.ts";
 
 describe("the Hono middleware in workerd", () => {
   const stack = new AsyncDisposableStack();
@@ -45,7 +45,7 @@ describe("the Hono middleware in workerd", () => {
   const pay = ({ url }: RunningWorker, key: string, path = "payments") =>
     fetch(`${url}/${path}`, {
       method: "POST",
-      headers: byAnn(`"${key}"`),
+      headers: headersForAnn(`"${key}"`),
       body: '{"amount":1}',
     });
   const effectsOf = (key: string) => asked.filter((path) => path === `/${key}`).length;

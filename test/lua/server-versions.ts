@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findCondaInstaller, installFromConda } from "../../scripts/installers/conda.ts";
-import { serversHome } from "../../scripts/installers/redis-server.ts";
+import { serverInstallDir } from "../../scripts/installers/redis-server.ts";
 
 // `npm test -- versions servers` runs the Lua script tests on other server versions, from the oldest supported to the
 // newest. The servers are installed from conda-forge into node_modules/.servers.
@@ -29,27 +29,27 @@ const TESTS = [
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The conventional exit code for a test that can't run. `.ci/run` reports it as skipped in its summary. */
-const SKIPPED = 77;
+const SKIPPED_EXIT_CODE = 77;
 
 // Only conda-forge has these versions, and neither npm nor Debian 12 has an installer for it.
 if (findCondaInstaller() === undefined) {
   console.error(
     "NOT RUN: micromamba is not installed, which installs the servers. See https://mamba.readthedocs.io",
   );
-  process.exit(SKIPPED);
+  process.exit(SKIPPED_EXIT_CODE);
 }
-const installed = Object.entries(SERVERS).map(([name, server]) => ({
+const installedServers = Object.entries(SERVERS).map(([name, server]) => ({
   name,
-  folder: installFromConda(server, serversHome()),
+  folder: installFromConda(server, serverInstallDir()),
 }));
 // The tests mostly wait for leases and timeouts, so test the servers concurrently.
-const results = await Promise.all(installed.map(({ name, folder }) => passes(name, folder)));
-const failed = results.filter((passed) => !passed).length;
-console.log(`\n${results.length - failed} servers passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+const results = await Promise.all(installedServers.map(({ name, folder }) => runTestsOnServer(name, folder)));
+const failureCount = results.filter((passed) => !passed).length;
+console.log(`\n${results.length - failureCount} servers passed, ${failureCount} failed`);
+process.exitCode = failureCount === 0 ? 0 : 1;
 
 /** Runs the tests against the server in `folder` and prints the buffered output. */
-async function passes(name: string, folder: string): Promise<boolean> {
+async function runTestsOnServer(name: string, folder: string): Promise<boolean> {
   // Tests look for `redis-server` on the PATH.
   const PATH = `${folder}${delimiter}${process.env.PATH}`;
   const child = spawn("npx", ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS], {

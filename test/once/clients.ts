@@ -7,7 +7,7 @@ import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
  * Runs the tests for both ways `once` accesses its records: piggybacked on lock requests, and in separate requests, as
  * with the lock service. `connect` creates a client that simulates a separate process.
  */
-export function inBothWays(title: string, tests: (connect: () => Once, f: Fixture) => void): void {
+export function inBothRequestModes(title: string, tests: (connect: () => Once, f: Fixture) => void): void {
   onEveryEngine(title, (f) => {
     const store = () => restStore({ url: f.gateway.url, token: TOKEN });
     describe("with combined requests", () => tests(() => createOnce({ store: store() }), f));
@@ -17,6 +17,6 @@ export function inBothWays(title: string, tests: (connect: () => Once, f: Fixtur
 }
 
 /** A function that takes long enough for other calls to arrive and wait. */
-export function slowly<T>(work: () => T): () => Promise<T> {
-  return () => new Promise((resolve) => setTimeout(resolve, 300)).then(work);
+export function delayed<T>(fn: () => T): () => Promise<T> {
+  return () => new Promise((resolve) => setTimeout(resolve, 300)).then(fn);
 }

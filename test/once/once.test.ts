@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions, OnceRun } from "../../packages/sdk/cron/index.ts";
-import { cronClient, fails } from "../cron/client.ts";
+import { cronClient, throwing } from "../cron/client.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
@@ -55,7 +55,7 @@ onEveryEngine("once", (f) => {
   it("accepts a new fingerprint after a failure, and then rejects the old fingerprint", async () => {
     const key = f.name();
     const { once } = cronClient(f);
-    await expect(once(key, fails("declined"), { fingerprint: "card-1" })).rejects.toThrow("declined");
+    await expect(once(key, throwing("declined"), { fingerprint: "card-1" })).rejects.toThrow("declined");
     expect(await once(key, () => "paid", { fingerprint: "card-2" })).toMatchObject({ outcome: "ran" });
     await expect(once(key, () => 1, { fingerprint: "card-1" })).rejects.toMatchObject({
       code: "kind-mismatch",
@@ -119,7 +119,7 @@ onEveryEngine("once", (f) => {
     it("doesn't share an error from before the call started, even with shareFailure", async () => {
       const key = f.name();
       const { once } = cronClient(f);
-      await expect(once(key, fails("down"))).rejects.toThrow("down");
+      await expect(once(key, throwing("down"))).rejects.toThrow("down");
       const slow = () => new Promise((resolve) => setTimeout(resolve, 300, "up"));
       const both = await Promise.all([1, 2].map(() => once(key, slow, { shareFailure: true })));
       expect(both).toMatchObject([{ result: "up" }, { result: "up" }]);

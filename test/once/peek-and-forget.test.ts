@@ -3,10 +3,10 @@ import { createLocks } from "../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.ts";
 import { createOnce, createOnceOver } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { fails } from "../cron/client.ts";
-import { inBothWays } from "./clients.ts";
+import { throwing } from "../cron/client.ts";
+import { inBothRequestModes } from "./clients.ts";
 
-inBothWays("the stored state of a once() key", (connect, f) => {
+inBothRequestModes("the stored state of a once() key", (connect, f) => {
   it("is reported by peek() as free, failed, running, or remembered", async () => {
     const [key, once] = [f.name(), connect()];
     expect(await once.peek(key)).toEqual({ state: "free" });
@@ -36,7 +36,7 @@ inBothWays("the stored state of a once() key", (connect, f) => {
 
   it('makes a duplicate call with whenRunning: "skip" return skipped during the run, and the result afterward', async () => {
     const key = f.name();
-    const duplicate = () => connect()(key, fails("ran twice"), { whenRunning: "skip" });
+    const duplicate = () => connect()(key, throwing("ran twice"), { whenRunning: "skip" });
     const first = await connect()(key, duplicate, { whenRunning: "skip" });
     const skipped = {
       outcome: "skipped",

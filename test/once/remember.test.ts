@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { inBothWays, slowly } from "./clients.ts";
+import { delayed, inBothRequestModes } from "./clients.ts";
 
 const onlySuccesses = { remember: ({ ok }: Response) => ok };
 const answer = (status: number) => () => new Response("text", { status, headers: { "x-reason": "early" } });
 const ofNext = (digest: string) => Object.assign(new Error(digest), { digest });
 
-inBothWays("the remember option of once()", (connect, f) => {
+inBothRequestModes("the remember option of once()", (connect, f) => {
   it.each<[string, number, (response: Response) => boolean, string]>([
     ["doesn't store a 404 if it returns false", 404, onlySuccesses.remember, "ran"],
     ["can exclude a response based on a header", 400, ({ headers }) => !headers.has("x-reason"), "ran"],
@@ -49,7 +49,7 @@ inBothWays("the remember option of once()", (connect, f) => {
   ])(
     "with shareFailure: %s, gives three concurrent calls the unstored 404 from %i run(s)",
     async (shareFailure, runs) => {
-      const [key, fn] = [f.name(), vi.fn(slowly(answer(404)))];
+      const [key, fn] = [f.name(), vi.fn(delayed(answer(404)))];
       const all = await Promise.all(
         [1, 2, 3].map(() => connect()(key, fn, { ...onlySuccesses, shareFailure })),
       );

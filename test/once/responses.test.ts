@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
-import { inBothWays, slowly } from "./clients.ts";
+import { delayed, inBothRequestModes } from "./clients.ts";
 
-inBothWays("once() with a function that returns a Response", (connect, f) => {
+inBothRequestModes("once() with a function that returns a Response", (connect, f) => {
   async function twice(create: () => Response | Promise<Response>, maxResultLength = 10_000) {
     const [key, fn] = [f.name(), vi.fn(create)];
     const call = () => connect()(key, fn, { maxResultLength });
@@ -95,7 +95,7 @@ inBothWays("once() with a function that returns a Response", (connect, f) => {
   ])(
     "with shareFailure: %s, gives three concurrent calls a 503 from %i run(s)",
     async (shareFailure, runs) => {
-      const [key, fn] = [f.name(), vi.fn(slowly(() => new Response("down", { status: 503 })))];
+      const [key, fn] = [f.name(), vi.fn(delayed(() => new Response("down", { status: 503 })))];
       const outcomes = await Promise.all([1, 2, 3].map(() => connect()(key, fn, { shareFailure })));
       for (const { result } of outcomes) expect([result.status, await result.text()]).toEqual([503, "down"]);
       expect(fn).toHaveBeenCalledTimes(runs);

@@ -3,7 +3,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
+import { ERROR_FORMS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
 
 onEveryEngine("once() and cron jobs on a server with a nonstandard redis.pcall error format", (f) => {
   describe.each(ERROR_FORMS)("with errors returned as %s", (form) => {
@@ -11,7 +11,7 @@ onEveryEngine("once() and cron jobs on a server with a nonstandard redis.pcall e
     function newStore(failing: string) {
       const call = new RegExp(`(?<=pcall\\(['"])${failing}\\b`, "g");
       const change = (source: string) => withErrorsAs(form)(source.replace(call, "UNKNOWN"));
-      return changingScripts(restStore({ url: f.gateway.url, token: TOKEN }), change);
+      return withRewrittenScripts(restStore({ url: f.gateway.url, token: TOKEN }), change);
     }
 
     it.each(["nothing", "RESTORE", "HMGET"])(

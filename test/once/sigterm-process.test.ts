@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ENTRIES } from "../../scripts/package/entries.ts";
-import { modulesOf } from "../docs/page-modules.ts";
+import { writePageModules } from "../docs/page-modules.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 // Runs the guide's server in a series of processes, stopping each with a real SIGTERM.
@@ -17,7 +17,7 @@ const ORDERS = 12;
 const ORDER_EVERY_MS = 25;
 const CART = "1,2,3,4,5,6,7,8,9,10";
 
-const { path, write } = modulesOf(["docs/guides/locks.md"]);
+const { path, write } = writePageModules(["docs/guides/locks.md"]);
 const toSource = (_: string, subpath: string) =>
   JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
 write("server.ts", readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource));

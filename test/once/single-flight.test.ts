@@ -3,9 +3,9 @@ import type { OnceOptions } from "../../packages/sdk/once/index.ts";
 import { cronClient } from "../cron/client.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { inBothWays, slowly } from "./clients.ts";
+import { delayed, inBothRequestModes } from "./clients.ts";
 
-inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
+inBothRequestModes("once() sharing an outcome with waiting calls", (connect, f) => {
   function together<T>(key: string, fn: () => Promise<T>, options: OnceOptions<T>) {
     return Promise.allSettled([1, 2, 3, 4].map(() => connect()(key, fn, options)));
   }
@@ -19,7 +19,7 @@ inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
       "returns the result to all waiting calls, and runs again on the next call (keepForMs is %s)",
       async (_, keepForMs) => {
         const key = f.name();
-        const fn = vi.fn(slowly(() => new Date(5)));
+        const fn = vi.fn(delayed(() => new Date(5)));
         const outcomes = await together(key, fn, { keepForMs });
         expect(outcomes).toMatchObject(Array(4).fill({ value: { result: new Date(5) } }));
         expect(fn).toHaveBeenCalledOnce();
@@ -34,7 +34,7 @@ inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
       await connect()(key, () => "old", { keepForMs: 0 });
       const outcomes = await together(
         key,
-        slowly(() => "new"),
+        delayed(() => "new"),
         { keepForMs: 0 },
       );
       expect(outcomes).toMatchObject(Array(4).fill({ value: { result: "new" } }));
@@ -64,7 +64,7 @@ inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
     ["an error with a long message", Object.assign(new Error("x".repeat(3000)), { code: 7, status: "bad" })],
   ])("with shareFailure, gives every call the code, status, and message of %s", async (_, thrown) => {
     const { code, status, message } = thrown;
-    const fn = vi.fn(slowly(() => Promise.reject(thrown)));
+    const fn = vi.fn(delayed(() => Promise.reject(thrown)));
     const outcomes = await together(f.name(), fn, { shareFailure: true });
     expect(outcomes).toMatchObject(Array(4).fill({ reason: { code, status, message } }));
     expect(fn).toHaveBeenCalledOnce();

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
 import { expect, it } from "vitest";
-import { ENTRIES, fileOf } from "../../scripts/package/entries.ts";
+import { distPathOf, ENTRIES } from "../../scripts/package/entries.ts";
 
 const DIST = join(import.meta.dirname, "../../dist");
 
@@ -28,7 +28,7 @@ it("each entry point's type declarations import only libraries that its users al
   const needed = Object.keys(ENTRIES)
     .map(
       (subpath) =>
-        [subpath, [...new Set(librariesOf(join(DIST, `${fileOf(subpath)}.d.ts`)))].sort()] as const,
+        [subpath, [...new Set(librariesOf(join(DIST, `${distPathOf(subpath)}.d.ts`)))].sort()] as const,
     )
     .filter(([, libraries]) => libraries.length > 0);
   expect(Object.fromEntries(needed)).toEqual({

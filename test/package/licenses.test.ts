@@ -3,16 +3,16 @@ import { dirname, join, relative, resolve } from "node:path";
 import { type InputOptions, type OutputChunk, rolldown } from "rolldown";
 import { beforeAll, expect, it } from "vitest";
 import {
+  distPathOf,
   ENTRIES,
   ESM_ONLY,
-  FOR_NODE,
-  fileOf,
+  EXECUTABLE_EXTERNALS,
+  EXECUTABLES,
+  EXTERNAL_LIBRARIES,
+  NODE_ONLY,
   PACKAGES,
-  PROGRAMS,
   STANDALONE,
   sourcesOf,
-  USERS_OWN,
-  USERS_OWN_WITH_PROGRAMS,
 } from "../../scripts/package/entries.ts";
 
 // The build generates license notices with a plugin, so it misses any bundle built without that plugin. This test
@@ -27,10 +27,10 @@ let bundled: Map<string, string>;
 
 beforeAll(async () => {
   const inPackages = (sources: object) => Object.values(sources).map((source) => join(PACKAGES, source));
-  const everywhere = sourcesOf(Object.keys(ENTRIES).filter((subpath) => !FOR_NODE.has(subpath)));
+  const everywhere = sourcesOf(Object.keys(ENTRIES).filter((subpath) => !NODE_ONLY.has(subpath)));
   const folders = await Promise.all([
-    librariesIn(inPackages({ ...everywhere, ...STANDALONE }), USERS_OWN),
-    librariesIn(inPackages({ ...sourcesOf([...FOR_NODE]), ...PROGRAMS }), USERS_OWN_WITH_PROGRAMS),
+    librariesIn(inPackages({ ...everywhere, ...STANDALONE }), EXTERNAL_LIBRARIES),
+    librariesIn(inPackages({ ...sourcesOf([...NODE_ONLY]), ...EXECUTABLES }), EXECUTABLE_EXTERNALS),
     librariesIn(scriptsOfPages(join(PACKAGES, "service/dashboard/site")), []),
   ]);
   bundled = new Map(folders.flat().map((folder) => [titleOf(folder), folder]));
@@ -50,12 +50,15 @@ it("LICENCES.txt includes each library's full license text, or a URL if it has n
 });
 
 it("every script in dist is reachable from an entry point that the license check covers", async () => {
-  const modules = [...Object.keys(ENTRIES).map(fileOf), ...Object.keys({ ...PROGRAMS, ...STANDALONE })];
+  const modules = [
+    ...Object.keys(ENTRIES).map(distPathOf),
+    ...Object.keys({ ...EXECUTABLES, ...STANDALONE }),
+  ];
   const commonJs = Object.keys(ENTRIES).filter((subpath) => !ESM_ONLY.has(subpath));
   const chunks = await bundle({
     input: [
       ...modules.map((name) => join(DIST, `${name}.js`)),
-      ...commonJs.map((subpath) => join(DIST, `${fileOf(subpath)}.cjs`)),
+      ...commonJs.map((subpath) => join(DIST, `${distPathOf(subpath)}.cjs`)),
       ...scriptsOfPages(join(DIST, "site")),
     ],
     external: /^[@a-z]/,

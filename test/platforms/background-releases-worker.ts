@@ -7,14 +7,14 @@ import type { Lease } from "../../packages/sdk/core/index.ts";
 
 /** With a frozen clock, a call waits as long as a release is considered pending. */
 const releases = new BackgroundReleases({ ...systemClock, now: () => 0 });
-const mayEnd = new Set<string>();
-const ended = new Set<string>();
+const unblockedIds = new Set<string>();
+const finishedIds = new Set<string>();
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 5));
 
 async function release(id: string): Promise<void> {
-  while (!mayEnd.has(id)) await pause();
-  ended.add(id);
+  while (!unblockedIds.has(id)) await pause();
+  finishedIds.add(id);
 }
 
 export default {
@@ -25,9 +25,9 @@ export default {
       waitUntil(releasing);
       releases.start({ name: "readers", release: () => releasing } as unknown as Lease);
     } else if (action === "end") {
-      mayEnd.add(id);
-      while (!ended.has(id)) await pause();
+      unblockedIds.add(id);
+      while (!finishedIds.has(id)) await pause();
     } else await releases.after(["readers"], AbortSignal.timeout(2000), async () => {});
-    return Response.json([...ended]);
+    return Response.json([...finishedIds]);
   },
 };

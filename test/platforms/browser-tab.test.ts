@@ -4,9 +4,9 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
-import type { Serving } from "../support/serve.ts";
+import type { RunningServer } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
-import { example, ISSUER, startSite } from "./site.ts";
+import { examplePath, JWT_SETTINGS, startSite } from "./site.ts";
 
 // Runs the built examples/browser-tab in Chromium, with the lock service in workerd.
 
@@ -20,7 +20,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
   { timeout: 30_000 },
   () => {
     const stack = new AsyncDisposableStack();
-    let site: Serving;
+    let site: RunningServer;
     let browser: Browser;
     let locks: Locks;
     let documents = 0;
@@ -30,13 +30,13 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       const gateway = await startGateway({ port: 0, tokens: TOKEN });
       stack.defer(() => gateway.close());
       let serviceUrl = "";
-      const folder = `${example("browser-tab")}/dist`;
+      const folder = `${examplePath("browser-tab")}/dist`;
       site = stack.use(await startSite({ folder, serviceUrl: () => serviceUrl, secret: SECRET }));
       const worker = await startWorker({
         UPSTASH_REDIS_REST_URL: gateway.url,
         UPSTASH_REDIS_REST_TOKEN: TOKEN,
         HOLDFAST_API_KEY: "test-api-key",
-        HOLDFAST_JWT: JSON.stringify([ISSUER]),
+        HOLDFAST_JWT: JSON.stringify([JWT_SETTINGS]),
         HOLDFAST_JWT_SECRET: SECRET,
         HOLDFAST_ALLOWED_ORIGINS: site.url,
       });

@@ -39,7 +39,7 @@ describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed",
     const waiting = pay("busy");
     await vi.waitFor(async () => expect((await locks.inspect("invoice:busy")).waiting).toBe(1));
     const paying = pay("paid");
-    await payments.begun("paid");
+    await payments.chargeStarted("paid");
     await app.end("SIGINT");
     expect(await Promise.all([paying, waiting])).toEqual([200, 500]);
     expect(payments.charges("paid")).toBe(1);
@@ -51,7 +51,7 @@ describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed",
     const pay = await start();
     payments.stall("slow");
     const paying = pay("slow");
-    await payments.begun("slow");
+    await payments.chargeStarted("slow");
     await app.end("SIGINT");
     await paying;
     expect(await locks.inspect("invoice:slow")).toMatchObject({ held: false });

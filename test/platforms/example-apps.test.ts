@@ -4,7 +4,7 @@ import { realRedis, startRedisServer } from "../../packages/dev/testing/node/ind
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
-import { type App, example, lambdaFunction, type Payments, startApp, startPayments } from "./site.ts";
+import { type App, examplePath, lambdaFunction, type Payments, startApp, startPayments } from "./site.ts";
 
 // Runs each built app in examples/ on its platform, as shown in docs/start/platforms/.
 
@@ -19,7 +19,7 @@ const overRest: Record<string, Start> = {
   "Deno Deploy": (env) =>
     startApp("deno-deploy", "deno", ["run", "--allow-net", "--allow-env", "main.ts"], env),
   "Bun server": (env) => startApp("bun-server", "bun", ["server.ts"], env),
-  "AWS Lambda": (env) => startLambda(`${example("aws-lambda")}/dist/handler.mjs`, env),
+  "AWS Lambda": (env) => startLambda(`${examplePath("aws-lambda")}/dist/handler.mjs`, env),
 };
 const overTcp: Record<string, Start> = Object.fromEntries(
   ["express", "fastify", "nest"].map((name) => [
@@ -70,7 +70,7 @@ function platforms(title: string, starts: Record<string, Start>): void {
         "paid",
       ]);
       expect(payments.charges(invoice)).toBe(1);
-      expect(payments.mostAtOnce).toBe(1);
+      expect(payments.peakConcurrency).toBe(1);
       expect(await locks.inspect(`invoice:${invoice}`)).toMatchObject({ held: false, waiting: 0 });
     });
 
@@ -90,9 +90,9 @@ function platforms(title: string, starts: Record<string, Start>): void {
       const invoice = id();
       payments.stall(invoice);
       const answer = post(invoice);
-      await payments.begun(invoice);
+      await payments.chargeStarted(invoice);
       await locks.forceRelease(`invoice:${invoice}`);
-      await payments.hungUp(invoice);
+      await payments.callerDisconnected(invoice);
       expect((await answer).status).toBe(500);
       expect(payments.charges(invoice)).toBe(0);
     });

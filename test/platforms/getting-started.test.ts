@@ -4,20 +4,20 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { modulesOf } from "../docs/page-modules.ts";
+import { writePageModules } from "../docs/page-modules.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
-import { example } from "./site.ts";
+import { examplePath } from "./site.ts";
 
 // Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/fault-injection covers Node.
 
 const TOKEN = "test-token";
-const { path, write } = modulesOf(
+const { path, write } = writePageModules(
   ["bun-server", "cloudflare-worker"].map((page) => `docs/start/platforms/${page}.md`),
 );
 // Use the built package.
-symlinkSync(join(example("node-servers"), "node_modules"), path("node_modules"));
+symlinkSync(join(examplePath("node-servers"), "node_modules"), path("node_modules"));
 
 let gateway: Gateway;
 beforeAll(async () => {
@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => gateway.close());
 
 const variables = () => ({ UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
-const program = (folder: string, name: string) => join(example(folder), "node_modules/.bin", name);
+const program = (folder: string, name: string) => join(examplePath(folder), "node_modules/.bin", name);
 
 /** Imports an example as `app`, and prints the value of the expression. */
 async function call(file: string, expression: string, [runtime, ...args]: [string, ...string[]]) {

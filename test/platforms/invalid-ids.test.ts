@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Caller } from "../docs/fault-injection/callers.ts";
-import { type Pasted, paste } from "../docs/fault-injection/load-recipe.ts";
-import { surroundings } from "../docs/fault-injection/platforms.ts";
+import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-recipe.ts";
+import { mockEnvironment } from "../docs/fault-injection/platforms.ts";
 import { Shutdown } from "../docs/fault-injection/shutdown.ts";
-import { type Row, TABLE } from "../docs/fault-injection/table.ts";
+import { RECIPES, type RecipeSpec } from "../docs/fault-injection/table.ts";
 
 // The platform samples must validate an ID before using it in a lock name or a key.
 
@@ -21,10 +21,10 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-async function start(address: string): Promise<Pasted> {
-  const run = await paste(address, TABLE[address] as Row);
+async function start(address: string): Promise<RecipeExports> {
+  const run = await loadRecipe(address, RECIPES[address] as RecipeSpec);
   const app = {};
-  const around = surroundings((registered) => Object.assign(app, { registered }), new Shutdown());
+  const around = mockEnvironment((registered) => Object.assign(app, { registered }), new Shutdown());
   return Object.assign(app, await run(around));
 }
 
@@ -42,7 +42,7 @@ it.each([
   ["examples/node-servers/src/nest.ts", ALIAS],
   ["supabase-create-once", ""],
 ])("%s returns 400 for the ID '%s'", { timeout: 60_000 }, async (address, id) => {
-  const response: Pasted = await TABLE[address]?.call?.(await start(address), new Caller(id));
+  const response: RecipeExports = await RECIPES[address]?.call?.(await start(address), new Caller(id));
   expect(response.status ?? response.statusCode).toBe(400);
   expect(send).not.toHaveBeenCalled();
 });

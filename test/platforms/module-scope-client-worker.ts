@@ -27,7 +27,7 @@ const pool = locks.semaphore("pool", { permits: 2 });
 const latch = locks.latch("latch", { count: 1 });
 const election = locks.election("leader");
 /** Other objects that apps create at module level. */
-export const others = () => [guard, mutexes];
+export const otherClients = () => [guard, mutexes];
 const quorum = createLocks({
   store: quorumStore(nodeUrls.split(" ").map((url) => restStore({ url, token }))),
 });
@@ -39,22 +39,22 @@ const once = createOnce({ store });
 const client = createClient({ url: serviceUrl, token: key });
 const manager = createLockManager(locks);
 /** Workers don't allow requests at module level. */
-const early = locks.tryAcquire("early").catch(String);
+const moduleScopeAcquire = locks.tryAcquire("early").catch(String);
 
-let kept: Lease | undefined;
+let storedLease: Lease | undefined;
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-const WAITING = { waitMs: 15_000 };
-const work =
+const WAIT_OPTIONS = { waitMs: 15_000 };
+const holdFor =
   (ms: number) =>
   async ({ fence }: Lease) => {
     await pause(ms);
     return fence;
   };
 
-const paths: Record<string, (url: URL) => Promise<unknown>> = {
-  work: (url) => locks.request("order", WAITING, work(Number(url.searchParams.get("ms")))),
-  early: () => early,
+const routes: Record<string, (url: URL) => Promise<unknown>> = {
+  work: (url) => locks.request("order", WAIT_OPTIONS, holdFor(Number(url.searchParams.get("ms")))),
+  early: () => moduleScopeAcquire,
   /** Holds the lock for longer than its TTL, so the lease must be renewed. */
   async renewed() {
     return locks.request("renewed", { ttlMs: 900 }, async (lease) => {
@@ -64,21 +64,21 @@ const paths: Record<string, (url: URL) => Promise<unknown>> = {
   },
   /** Stores a lease, which another request then uses. */
   async take() {
-    kept = await locks.acquire("kept", { ttlMs: 60_000 });
-    return kept.fence;
+    storedLease = await locks.acquire("kept", { ttlMs: 60_000 });
+    return storedLease.fence;
   },
   async give() {
-    const leftMs = await kept?.extend();
-    return [(leftMs ?? 0) > 50_000, await kept?.release()];
+    const remainingMs = await storedLease?.extend();
+    return [(remainingMs ?? 0) > 50_000, await storedLease?.release()];
   },
-  pool: () => pool.request(WAITING, work(50)),
+  pool: () => pool.request(WAIT_OPTIONS, holdFor(50)),
   async latch() {
-    await latch.wait(WAITING);
+    await latch.wait(WAIT_OPTIONS);
     return "open";
   },
   countDown: () => latch.countDown(),
   /** Uses the lock service, which notifies its clients through its own stream. */
-  service: () => client.request("serviced", WAITING, work(50)),
+  service: () => client.request("serviced", WAIT_OPTIONS, holdFor(50)),
   async webLocks() {
     return manager.request("managed", async () => {
       await pause(50);
@@ -95,7 +95,7 @@ const paths: Record<string, (url: URL) => Promise<unknown>> = {
     void manager.request("forgotten", () => pause(50));
     return "forgotten";
   },
-  quorum: () => quorum.request("elected", WAITING, work(50)),
+  quorum: () => quorum.request("elected", WAIT_OPTIONS, holdFor(50)),
   async facade() {
     if (!(await lock.acquire({ retry: { attempts: 100, delay: 100 } }))) return "busy";
     await pause(50);
@@ -124,7 +124,7 @@ export default {
   async fetch(request: Request): Promise<Response> {
     const url = new URL(request.url);
     try {
-      return Response.json(await paths[url.pathname.slice(1)]?.(url));
+      return Response.json(await routes[url.pathname.slice(1)]?.(url));
     } catch (error) {
       return Response.json(String(error), { status: 500 });
     }

@@ -5,7 +5,7 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { bundleApp } from "../support/bundle.ts";
-import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
+import { clearBeforeRetry } from "../support/clear-before-retry.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
@@ -50,7 +50,7 @@ describe("a Worker that shares a module-level locks client between requests", ()
     return (await locks.inspect(name)).waiters.length;
   };
 
-  clearBeforeSecondTry(() => gateway);
+  clearBeforeRetry(() => gateway);
 
   it("gets an error that says to use a handler if it acquires a lock in global scope", async () => {
     expect(await ask("early")).toMatch(/not allowed within global scope.*within a handler/);

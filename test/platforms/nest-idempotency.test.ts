@@ -2,12 +2,12 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { gate } from "../support/event-order.ts";
-import { example } from "./site.ts";
+import { examplePath } from "./site.ts";
 
 // Runs the NestJS page's recipe in a real Nest app.
 
 const TOKEN = "test-token";
-const load = (path: string) => import(join(example("node-servers"), path));
+const load = (path: string) => import(join(examplePath("node-servers"), path));
 const { OrdersModule, Orders, SignedIn } = await load("src/nest-orders.ts");
 const { NestFactory } = await load("node_modules/@nestjs/core/index.js");
 const { ConflictException } = await load("node_modules/@nestjs/common/index.js");

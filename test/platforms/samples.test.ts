@@ -5,11 +5,11 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { Caller } from "../docs/fault-injection/callers.ts";
-import { type Pasted, paste } from "../docs/fault-injection/load-recipe.ts";
-import { surroundings } from "../docs/fault-injection/platforms.ts";
+import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-recipe.ts";
+import { mockEnvironment } from "../docs/fault-injection/platforms.ts";
 import { Shutdown } from "../docs/fault-injection/shutdown.ts";
 import { gate } from "../support/event-order.ts";
-import { example } from "./site.ts";
+import { examplePath } from "./site.ts";
 
 // Failure paths that are specific to one sample. test/docs/fault-injection has the ones that all samples share.
 
@@ -25,11 +25,11 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-async function start(address: string, shutdown = new Shutdown(), globals = {}): Promise<Pasted> {
+async function start(address: string, shutdown = new Shutdown(), globals = {}): Promise<RecipeExports> {
   vi.stubEnv("UPSTASH_REDIS_REST_URL", gateway.url);
   vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-  const run = await paste(address, { runs: "once", call: undefined });
-  const around = surroundings(() => {}, shutdown);
+  const run = await loadRecipe(address, { runs: "once", call: undefined });
+  const around = mockEnvironment(() => {}, shutdown);
   return run({ ...around, globals: { ...around.globals, ...globals } });
 }
 
@@ -66,7 +66,7 @@ it("the locks guide's server returns 503 for new requests on open connections du
 });
 
 it("the Worker example has a Cron Trigger only if it has a scheduled handler", async () => {
-  const config = readFileSync(example("cloudflare-worker/wrangler.jsonc"), "utf8");
+  const config = readFileSync(examplePath("cloudflare-worker/wrangler.jsonc"), "utf8");
   const { main, triggers } = JSON.parse(config.replace(/^\s*\/\/.*$/gm, ""));
   const worker = await start(`examples/cloudflare-worker/${main}`);
   expect("scheduled" in worker.default).toBe(triggers !== undefined);
@@ -85,7 +85,7 @@ it("with the Netlify guide's ttlMs and waitMs, a second invocation takes over a 
   const hang = () => new Promise(() => {});
   let isKilled = false;
   const untilKilled = new Proxy(store, {
-    get(target: Pasted, name) {
+    get(target: RecipeExports, name) {
       const member = target[name];
       if (typeof member !== "function") return member;
       return (...args: unknown[]) => (isKilled ? hang() : member.apply(target, args));

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { SignJWT } from "jose";
 import { vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 
 export interface SiteOptions {
   readonly folder: string;
@@ -17,7 +17,7 @@ export interface SiteOptions {
 }
 
 /** The service's HOLDFAST_JWT settings for the site's tokens. */
-export const ISSUER = {
+export const JWT_SETTINGS = {
   issuer: "https://app.example",
   audience: "locks",
   algorithms: ["HS256"],
@@ -30,7 +30,7 @@ const FILES: Record<string, [file: string, type: string]> = {
 };
 
 /** Serves a page that uses locks. See `docs/start/platforms/browser-tab.md` for how it signs tokens. */
-export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<Serving> {
+export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<RunningServer> {
   return serve(async (request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://site");
     const [file, type] = FILES[pathname] ?? [];
@@ -43,8 +43,8 @@ export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<
     if (pathname !== "/lock-token" || request.method !== "POST") return response.writeHead(404).end();
     const token = await new SignJWT({ scope: "locks:acquire" })
       .setProtectedHeader({ alg: "HS256" })
-      .setIssuer(ISSUER.issuer)
-      .setAudience(ISSUER.audience)
+      .setIssuer(JWT_SETTINGS.issuer)
+      .setAudience(JWT_SETTINGS.audience)
       .setSubject("ann")
       .setExpirationTime("10 minutes")
       .sign(new TextEncoder().encode(secret));
@@ -56,60 +56,60 @@ export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<
  * A mock payment service that the examples call while holding their lock. `GET /invoices/1` returns whether the invoice
  * is paid, and `POST` pays it slowly. All charges are recorded.
  */
-export interface Payments extends Serving {
+export interface Payments extends RunningServer {
   /** How many times an invoice was charged. */
   charges(invoice: string): number;
   /**
    * Resolves when a charge for the invoice starts. Call {@link Payments.stall} first, or the charge may have already
    * finished.
    */
-  begun(invoice: string): Promise<void>;
+  chargeStarted(invoice: string): Promise<void>;
   /** Resolves when the caller disconnects before its charge gets a response. */
-  hungUp(invoice: string): Promise<void>;
+  callerDisconnected(invoice: string): Promise<void>;
   /** Makes all charges for this invoice hang. */
   stall(invoice: string): void;
   /** Peak concurrent charges for any one invoice. */
-  readonly mostAtOnce: number;
+  readonly peakConcurrency: number;
 }
 
-const TAKES_MS = 40;
+const CHARGE_DURATION_MS = 40;
 
 export async function startPayments(): Promise<Payments> {
-  const charged = new Map<string, number>();
-  const underWay = new Map<string, number>();
+  const chargeCounts = new Map<string, number>();
+  const inFlight = new Map<string, number>();
   const stalled = new Set<string>();
   const abandoned = new Set<string>();
-  let mostAtOnce = 0;
-  const add = (to: Map<string, number>, invoice: string, by: number) =>
-    to.set(invoice, (to.get(invoice) ?? 0) + by);
+  let peakConcurrency = 0;
+  const increment = (counts: Map<string, number>, invoice: string, delta: number) =>
+    counts.set(invoice, (counts.get(invoice) ?? 0) + delta);
 
-  const serving = await serve((request, response) => {
+  const server = await serve((request, response) => {
     const invoice = request.url?.split("/").at(-1) ?? "";
-    if (request.method === "GET") return response.end(JSON.stringify({ paid: charged.has(invoice) }));
-    add(underWay, invoice, 1);
-    mostAtOnce = Math.max(mostAtOnce, underWay.get(invoice) ?? 0);
+    if (request.method === "GET") return response.end(JSON.stringify({ paid: chargeCounts.has(invoice) }));
+    increment(inFlight, invoice, 1);
+    peakConcurrency = Math.max(peakConcurrency, inFlight.get(invoice) ?? 0);
     response.once("close", () => {
-      add(underWay, invoice, -1);
+      increment(inFlight, invoice, -1);
       if (!response.writableFinished) abandoned.add(invoice);
     });
     if (stalled.has(invoice)) return;
     setTimeout(() => {
       if (response.destroyed) return;
-      add(charged, invoice, 1);
+      increment(chargeCounts, invoice, 1);
       response.writeHead(201, { "content-type": "application/json" }).end("{}");
-    }, TAKES_MS);
+    }, CHARGE_DURATION_MS);
   });
 
   const until = (condition: () => boolean) =>
     vi.waitUntil(condition, { timeout: 15_000, interval: 10 }).then(() => {});
   return {
-    ...serving,
-    charges: (invoice) => charged.get(invoice) ?? 0,
-    begun: (invoice) => until(() => (underWay.get(invoice) ?? 0) > 0),
-    hungUp: (invoice) => until(() => abandoned.has(invoice)),
+    ...server,
+    charges: (invoice) => chargeCounts.get(invoice) ?? 0,
+    chargeStarted: (invoice) => until(() => (inFlight.get(invoice) ?? 0) > 0),
+    callerDisconnected: (invoice) => until(() => abandoned.has(invoice)),
     stall: (invoice) => void stalled.add(invoice),
-    get mostAtOnce() {
-      return mostAtOnce;
+    get peakConcurrency() {
+      return peakConcurrency;
     },
   };
 }
@@ -125,9 +125,9 @@ export interface AppProcess extends App {
   end(signal: NodeJS.Signals): Promise<void>;
 }
 
-const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
+const EXAMPLES_DIR = fileURLToPath(new URL("../../examples", import.meta.url));
 
-export const example = (name: string): string => join(EXAMPLES, name);
+export const examplePath = (name: string): string => join(EXAMPLES_DIR, name);
 
 /**
  * Starts an example in its own process, passing the port as `PORT`, and waits until it responds.
@@ -141,7 +141,7 @@ export async function startApp(
   env: Record<string, string>,
 ): Promise<AppProcess> {
   const port = await freePort();
-  const cwd = example(name);
+  const cwd = examplePath(name);
   const path = `${join(cwd, "node_modules/.bin")}:${process.env.PATH}`;
   const child = spawn(command, args, {
     cwd,
@@ -152,7 +152,7 @@ export async function startApp(
   });
   const output: string[] = [];
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(String(data)));
-  const gone = once(child, "exit");
+  const exited = once(child, "exit");
   // A signal kills a wrapper script immediately, so detect the app's exit by its output closing.
   const closed = once(child, "close");
 
@@ -171,19 +171,19 @@ export async function startApp(
     clearTimeout(deadline);
   };
   const stop = async () => {
-    await end("SIGTERM", gone);
+    await end("SIGTERM", exited);
     kill("SIGKILL");
   };
-  const answers = async () => {
+  const waitUntilReady = async () => {
     await vi.waitFor(() => fetch(url).then((response) => response.body?.cancel()), {
       timeout: 30_000,
       interval: 50,
     });
   };
-  const ended = gone.then(() => {
+  const earlyExit = exited.then(() => {
     throw new Error(`${name} has ended: ${output.join("")}`);
   });
-  await Promise.race([answers(), ended]);
+  await Promise.race([waitUntilReady(), earlyExit]);
   return { url, end, stop };
 }
 
@@ -201,29 +201,29 @@ export interface LambdaFunction {
  */
 export function lambdaFunction(file: string, env: Record<string, string>): LambdaFunction {
   const script = fileURLToPath(new URL("lambda-instance.ts", import.meta.url));
-  const frozen: ChildProcess[] = [];
-  const all: ChildProcess[] = [];
+  const frozenInstances: ChildProcess[] = [];
+  const instances: ChildProcess[] = [];
 
   async function newInstance(): Promise<ChildProcess> {
     const child = fork(script, [file], { env: { ...process.env, ...env }, execArgv: [] });
-    all.push(child);
+    instances.push(child);
     await once(child, "message");
     return child;
   }
 
   return {
     async invoke(event) {
-      const child = frozen.pop() ?? (await newInstance());
+      const child = frozenInstances.pop() ?? (await newInstance());
       child.kill("SIGCONT");
-      const answered = once(child, "message");
+      const resultMessage = once(child, "message");
       child.send({ event, timeoutMs: 30_000 });
-      const [result] = await answered;
+      const [result] = await resultMessage;
       child.kill("SIGSTOP");
-      frozen.push(child);
+      frozenInstances.push(child);
       return result;
     },
     stop() {
-      for (const child of all) child.kill("SIGKILL");
+      for (const child of instances) child.kill("SIGKILL");
     },
   };
 }

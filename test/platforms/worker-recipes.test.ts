@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { modulesOf } from "../docs/page-modules.ts";
+import { writePageModules } from "../docs/page-modules.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
@@ -9,7 +9,7 @@ import { startWorkerd } from "../support/workerd.ts";
 
 // Runs the guides' Worker modules verbatim, using workerd's own queues and Workflows.
 
-const { write } = modulesOf(["docs/guides/queue-consumer.md", "docs/guides/workflow-lock.md"]);
+const { write } = writePageModules(["docs/guides/queue-consumer.md", "docs/guides/workflow-lock.md"]);
 const TOKEN = "test-token";
 const PATIENCE = { timeout: 30_000, interval: 50 };
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 
 /** Any UTF-16 code unit, biased toward surrogates and characters that are special in keys. */
-const unit = fc.oneof(
+const codeUnit = fc.oneof(
   fc.integer({ min: 0, max: 0xffff }),
   fc.integer({ min: 0xd800, max: 0xdfff }),
   fc.integer({ min: 0, max: 0xa0 }),
@@ -10,12 +10,12 @@ const unit = fc.oneof(
 
 /** Strings that include paired and unpaired surrogates. Lengths are in UTF-16 code units. */
 export function strings(minLength: number, maxLength: number): fc.Arbitrary<string> {
-  const of = (part: fc.Arbitrary<string>) =>
+  const stringOf = (part: fc.Arbitrary<string>) =>
     fc.array(part, { minLength, maxLength, size: "max" }).map((parts) => parts.join("").slice(0, maxLength));
   return fc.oneof(
-    of(unit.map((code) => String.fromCharCode(code))),
-    of(fc.constantFrom("\u{1f512}", "é", "e\u0301", "a")),
-    of(fc.constantFrom(..."ab:{}%0\0")),
+    stringOf(codeUnit.map((code) => String.fromCharCode(code))),
+    stringOf(fc.constantFrom("\u{1f512}", "é", "e\u0301", "a")),
+    stringOf(fc.constantFrom(..."ab:{}%0\0")),
   );
 }
 
@@ -57,7 +57,7 @@ export const anything: fc.Arbitrary<unknown> = fc.oneof(
 );
 
 /** Numbers around the limits, and values that only look like numbers. */
-export function around(...limits: number[]): fc.Arbitrary<unknown> {
+export function nearLimits(...limits: number[]): fc.Arbitrary<unknown> {
   return fc.oneof(
     ...limits.map((limit) => fc.integer({ min: limit - 2, max: limit + 2 })),
     fc.integer({ min: Math.min(...limits), max: Math.max(...limits) }),

@@ -4,15 +4,15 @@ import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { anything, names } from "./arbitraries.ts";
 import { leaseJson } from "./calls.ts";
-import { type Limit, whole } from "./limits.ts";
-import { callResult, type RefusingClient, refusing } from "./methods.ts";
+import { integer, type Limit } from "./limits.ts";
+import { callResult, type UnauthorizedClient, unauthorizedClient } from "./methods.ts";
 
 const bad = (value: unknown) => value as never;
 const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;
 
 describe("P12 argument validation", () => {
   interface Argument extends Limit {
-    readonly call: (client: RefusingClient, value: unknown) => Promise<unknown>;
+    readonly call: (client: UnauthorizedClient, value: unknown) => Promise<unknown>;
   }
   const isName = (value: unknown) => typeof value === "string" && value.length > 0 && value.length <= 512;
   const given = (limit: Limit): Limit => ({
@@ -20,9 +20,9 @@ describe("P12 argument validation", () => {
       { weight: 20, arbitrary: limit.values },
       { weight: 1, arbitrary: fc.constant(undefined) },
     ),
-    good: (value) => value === undefined || limit.good(value),
+    isValid: (value) => value === undefined || limit.isValid(value),
   });
-  const never = (values: fc.Arbitrary<unknown>): Limit => ({ values, good: () => false });
+  const never = (values: fc.Arbitrary<unknown>): Limit => ({ values, isValid: () => false });
   const listOfNames: Limit = {
     values: fc.oneof(
       fc.array(names, { maxLength: 4 }),
@@ -31,20 +31,20 @@ describe("P12 argument validation", () => {
       anything,
     ),
     // Spread, since `every` skips holes.
-    good: (value) =>
+    isValid: (value) =>
       Array.isArray(value) && value.length > 0 && value.length <= 100 && [...value].every(isName),
   };
   const args: Record<string, Argument> = {
     "extend(ttlMs)": {
-      ...given(whole(10, 86_400_000)),
+      ...given(integer(10, 86_400_000)),
       call: async ({ locks }, value) => locks.adopt(leaseJson).extend(bad(value)),
     },
     "countDown(n)": {
-      ...given(whole(1, 100_000)),
+      ...given(integer(1, 100_000)),
       call: ({ locks }, value) => locks.latch("name", { count: 2 }).countDown(bad(value)),
     },
     "resize(permits)": {
-      ...whole(1, 1_000_000),
+      ...integer(1, 1_000_000),
       call: ({ locks }, value) => locks.semaphore("name", { permits: 2 }).resize(bad(value)),
     },
     "acquireAll(names)": { ...listOfNames, call: ({ locks }, value) => locks.acquireAll(bad(value)) },
@@ -66,15 +66,15 @@ describe("P12 argument validation", () => {
     },
     "guard.set(key, value)": {
       values: fc.oneof(fc.string(), anything),
-      good: (value) => typeof value === "string",
+      isValid: (value) => typeof value === "string",
       call: ({ guard }, value) => guard.set("key", bad(value), { fence: 1 }),
     },
   };
 
   it.each(Object.entries(args))(
     "%s accepts the documented values and rejects others with invalid-argument before sending a request",
-    async (_, { values, good, call }) => {
-      const client = refusing();
+    async (_, { values, isValid: good, call }) => {
+      const client = unauthorizedClient();
       await fc.assert(
         fc.asyncProperty(values, async (value) => {
           const fate = await callResult(client, () => call(client, value));
@@ -85,7 +85,7 @@ describe("P12 argument validation", () => {
     },
   );
 
-  const isWhole = (value: unknown) => whole(0, Number.MAX_SAFE_INTEGER).good(value);
+  const isWhole = (value: unknown) => integer(0, Number.MAX_SAFE_INTEGER).isValid(value);
   const fields: Record<string, (value: unknown) => boolean> = {
     version: (value) => value === 1,
     name: isName,
@@ -95,16 +95,17 @@ describe("P12 argument validation", () => {
     fence: isWhole,
     acquiredAt: isWhole,
     expiresAt: isWhole,
-    ttlMs: (value) => whole(10, 86_400_000).good(value),
-    names: (value) => value === undefined || (listOfNames.good(value) && (value as unknown[]).length === 1),
+    ttlMs: (value) => integer(10, 86_400_000).isValid(value),
+    names: (value) =>
+      value === undefined || (listOfNames.isValid(value) && (value as unknown[]).length === 1),
     fences: (value) =>
       value === undefined || (Array.isArray(value) && value.length === 1 && [...value].every(isWhole)),
   };
 
   it("adopt() accepts a serialized lease only if every field is valid", async () => {
-    const client = refusing();
+    const client = unauthorizedClient();
     const value = fc.oneof(
-      whole(0, 86_400_000).values,
+      integer(0, 86_400_000).values,
       names,
       listOfNames.values,
       fc.array(fc.nat(), { maxLength: 2 }),

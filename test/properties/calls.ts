@@ -20,18 +20,18 @@ export interface Client {
 
 const NAME = "a name";
 export const TTL_MS = 20_000;
-const ATTEMPT = "sEcret-attempt-of-the-caller";
+const ATTEMPT_ID = "sEcret-attempt-of-the-caller";
 export const TOKEN = "sEcret-token-of-the-store";
 
-const options: AcquireOptions = { ttlMs: TTL_MS, attemptId: ATTEMPT, waitMs: 1000 };
-const { waitMs: _, ...trying } = options;
+const options: AcquireOptions = { ttlMs: TTL_MS, attemptId: ATTEMPT_ID, waitMs: 1000 };
+const { waitMs: _, ...tryOptions } = options;
 /** The value of `lease.toJSON()` from another process. */
 export const leaseJson: LeaseJSON = {
   version: 1,
   name: NAME,
   mode: "shared",
   owner: "sEcret-owner-of-the-lease",
-  attemptId: ATTEMPT,
+  attemptId: ATTEMPT_ID,
   fence: 7,
   acquiredAt: 1000,
   expiresAt: 31_000,
@@ -39,21 +39,21 @@ export const leaseJson: LeaseJSON = {
 };
 
 /** Every public function that sends a request for a named lock. */
-export const named: Readonly<Record<string, (locks: Locks, name: string) => Promise<unknown>>> = {
+export const namedLockCalls: Readonly<Record<string, (locks: Locks, name: string) => Promise<unknown>>> = {
   acquire: (locks, name) => locks.acquire(name, options),
-  tryAcquire: (locks, name) => locks.tryAcquire(name, trying),
+  tryAcquire: (locks, name) => locks.tryAcquire(name, tryOptions),
   request: (locks, name) => locks.request(name, options, (lease) => lease),
   acquireAll: (locks, name) => locks.acquireAll([name], options),
   read: (locks, name) => locks.readWrite(name).read.acquire(options),
-  write: (locks, name) => locks.readWrite(name).write.tryAcquire(trying),
-  semaphore: (locks, name) => locks.semaphore(name, { permits: 3 }).tryAcquire({ ...trying, weight: 2 }),
+  write: (locks, name) => locks.readWrite(name).write.tryAcquire(tryOptions),
+  semaphore: (locks, name) => locks.semaphore(name, { permits: 3 }).tryAcquire({ ...tryOptions, weight: 2 }),
   resize: (locks, name) => locks.semaphore(name, { permits: 3 }).resize(4),
   campaign: (locks, name) => locks.election(name).campaign({ ttlMs: TTL_MS }),
   leader: (locks, name) => locks.election(name).leader(),
   observe: (locks, name) => locks.election(name).observe()[Symbol.asyncIterator]().next(),
   inspect: (locks, name) => locks.inspect(name),
   forceRelease: (locks, name) => locks.forceRelease(name),
-  countDown: (locks, name) => locks.latch(name, { count: 3 }).countDown(1, { attemptId: ATTEMPT }),
+  countDown: (locks, name) => locks.latch(name, { count: 3 }).countDown(1, { attemptId: ATTEMPT_ID }),
   remaining: (locks, name) => locks.latch(name, { count: 3 }).remaining(),
   "latch.wait": (locks, name) => locks.latch(name, { count: 3 }).wait({ waitMs: 1000 }),
 };
@@ -61,7 +61,10 @@ export const named: Readonly<Record<string, (locks: Locks, name: string) => Prom
 /** Every public function that sends a request. */
 export const calls: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
   ...Object.fromEntries(
-    Object.entries(named).map(([verb, call]) => [verb, ({ locks }: Client) => call(locks, NAME)]),
+    Object.entries(namedLockCalls).map(([method, call]) => [
+      method,
+      ({ locks }: Client) => call(locks, NAME),
+    ]),
   ),
   "acquireAll of several": ({ locks }) => locks.acquireAll(["a", "b"], options),
   extend: ({ locks }) => locks.adopt(leaseJson).extend(),
@@ -75,13 +78,13 @@ export const calls: Readonly<Record<string, (client: Client) => Promise<unknown>
 };
 
 /** Creates a client whose store uses `fetch` and retries each request once. */
-export function clientOf(
-  rest: Partial<RestStoreOptions> & Pick<RestStoreOptions, "fetch">,
+export function createTestClient(
+  storeOptions: Partial<RestStoreOptions> & Pick<RestStoreOptions, "fetch">,
   defaults: object = {},
 ): Client {
   const retry = { retries: 1, minDelayMs: 10 };
-  const store = restStore({ url: "http://127.0.0.1:1", token: TOKEN, retry, ...rest });
-  const clock = rest.clock ? { clock: rest.clock } : {};
+  const store = restStore({ url: "http://127.0.0.1:1", token: TOKEN, retry, ...storeOptions });
+  const clock = storeOptions.clock ? { clock: storeOptions.clock } : {};
   return {
     locks: createLocks({ store, defaults, ...clock }),
     guard: createGuard({ store, ...clock }),

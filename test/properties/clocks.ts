@@ -2,19 +2,19 @@ import { type ManualClock, manualClock } from "../../packages/dev/testing/index.
 import type { Clock } from "../../packages/sdk/core/index.ts";
 
 /** The maximum timer delay. Platforms fire longer timers immediately. */
-const LONGEST_TIMER_MS = 2_147_483_647;
+const MAX_TIMER_MS = 2_147_483_647;
 
-export interface WatchedClock extends ManualClock {
+export interface RecordingClock extends ManualClock {
   /** Delays that no platform's timer supports. */
   readonly badDelays: number[];
 }
 
 /** Creates a manual clock that records every delay that is negative, not a number, or too long. */
-export function watchedClock(startWallMs?: number, seed?: number): WatchedClock {
+export function recordingClock(startWallMs?: number, seed?: number): RecordingClock {
   const clock = manualClock(startWallMs, seed);
   const badDelays: number[] = [];
   const setTimeout: Clock["setTimeout"] = (fn, ms) => {
-    if (ms >= 0 && ms <= LONGEST_TIMER_MS) return clock.setTimeout(fn, ms);
+    if (ms >= 0 && ms <= MAX_TIMER_MS) return clock.setTimeout(fn, ms);
     badDelays.push(ms);
     return clock.setTimeout(fn, 0);
   };

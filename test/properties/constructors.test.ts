@@ -13,7 +13,7 @@ import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { parseRetryPolicy } from "../../packages/sdk/core/store/index.ts";
 import { anything, namespaces, SECRET } from "./arbitraries.ts";
 import * as limits from "./limits.ts";
-import { holds } from "./methods.ts";
+import { isMaxHoldValid } from "./methods.ts";
 
 /** Returns whether a constructor accepts its options. Throws on any error other than invalid-argument. */
 function accepts(make: () => unknown): boolean {
@@ -34,21 +34,21 @@ const functions: limits.Limit = {
     fc.constant(() => SECRET),
     anything,
   ),
-  good: isFunction,
+  isValid: isFunction,
 };
 const store: limits.Limit = {
   values: fc.oneof(
     fc.constantFrom<unknown[]>({ run: async () => null }, { run: SECRET }, () => {}),
     anything,
   ),
-  good: (value) => isFunction((value as { run?: unknown } | null)?.run),
+  isValid: (value) => isFunction((value as { run?: unknown } | null)?.run),
 };
 const clock: limits.Limit = {
   values: fc.oneof(
     fc.constantFrom<unknown[]>(systemClock, manualClock(), { ...systemClock, wall: 5 }, {}),
     anything,
   ),
-  good: (value) =>
+  isValid: (value) =>
     isFunction((value as typeof systemClock | null)?.now) && isFunction((value as typeof systemClock).wall),
 };
 const namespace: limits.Limit = {
@@ -58,11 +58,11 @@ const namespace: limits.Limit = {
     fc.constantFrom("", `${SECRET}{}`, "a\n"),
     anything,
   ),
-  good: (value) => typeof value === "string" && /^[A-Za-z0-9_.:-]{1,64}$/.test(value),
+  isValid: (value) => typeof value === "string" && /^[A-Za-z0-9_.:-]{1,64}$/.test(value),
 };
 const defaults: limits.Limit = {
-  values: limits.optionsOf(limits.defaults),
-  good: (value) => limits.fits(limits.defaults, value) && holds(value as never, {}),
+  values: limits.arbitraryOptions(limits.defaults),
+  isValid: (value) => limits.satisfiesLimits(limits.defaults, value) && isMaxHoldValid(value as never, {}),
 };
 /** A missing URL or token is reported by the first call. */
 const isMissing = (value: unknown) => value === null || (typeof value === "string" && value.trim() === "");
@@ -83,7 +83,7 @@ const url: limits.Limit = {
     fc.string(),
     anything,
   ),
-  good(value) {
+  isValid(value) {
     if (typeof value !== "string" || isMissing(value)) return isMissing(value);
     try {
       const { protocol, username, password, search, hash } = new URL(value);
@@ -101,17 +101,17 @@ const token: limits.Limit = {
     anything,
   ),
   // Surrounding whitespace is trimmed. Surrounding quotes are rejected.
-  good: (value) =>
+  isValid: (value) =>
     isMissing(value) ||
     (typeof value === "string" && /^(?!["'`]|[A-Z_]+_[A-Z]+=)[\x21-\x7e]+$/.test(value.trim())),
 };
 const retry: limits.Limit = {
-  values: limits.optionsOf(limits.retry),
-  good: (value) => limits.fits(limits.retry, value),
+  values: limits.arbitraryOptions(limits.retry),
+  isValid: (value) => limits.satisfiesLimits(limits.retry, value),
 };
 
 interface Maker {
-  readonly takes: limits.Limits;
+  readonly optionLimits: limits.Limits;
   /** Valid values for the options that specify the database. */
   readonly needs: Readonly<Record<string, unknown>>;
   readonly make: (options: never) => unknown;
@@ -119,12 +119,12 @@ interface Maker {
 const ofLocks = { store, namespace, defaults, onEvent: functions, waitUntil: functions, clock };
 const working = { store: { run: async () => null } };
 const makers: Record<string, Maker> = {
-  createLocks: { takes: ofLocks, needs: working, make: createLocks },
-  createMutexes: { takes: ofLocks, needs: working, make: createMutexes },
-  createGuard: { takes: { store, clock, ...limits.guard }, needs: working, make: createGuard },
-  parseRetryPolicy: { takes: limits.retry, needs: {}, make: parseRetryPolicy },
+  createLocks: { optionLimits: ofLocks, needs: working, make: createLocks },
+  createMutexes: { optionLimits: ofLocks, needs: working, make: createMutexes },
+  createGuard: { optionLimits: { store, clock, ...limits.guard }, needs: working, make: createGuard },
+  parseRetryPolicy: { optionLimits: limits.retry, needs: {}, make: parseRetryPolicy },
   restStore: {
-    takes: { url, token, fetch: functions, timeoutMs: limits.timeoutMs, retry, clock },
+    optionLimits: { url, token, fetch: functions, timeoutMs: limits.timeoutMs, retry, clock },
     needs: { url: "https://example.com", token: "token" },
     make: restStore,
   },
@@ -133,17 +133,17 @@ const makers: Record<string, Maker> = {
 describe("P12 constructor option validation", () => {
   it.each(Object.entries(makers))(
     "%s accepts the documented options and throws invalid-argument for any others",
-    (_, { takes, needs, make }) => {
+    (_, { optionLimits: takes, needs, make }) => {
       const seen = { true: 0, false: 0 };
       fc.assert(
-        fc.property(limits.optionsOf(takes), (given) => {
+        fc.property(limits.arbitraryOptions(takes), (given) => {
           const filled = limits.isRecord(given) ? { ...given } : given;
           // Usually fill in the database options, so the other options get tested too.
           if (limits.isRecord(filled) && Object.keys(filled).length % 8 > 0)
             for (const [key, value] of Object.entries(needs))
               if (filled[key] === undefined) filled[key] = value;
           const namesNoStore = limits.isRecord(filled) && "store" in filled && filled.store === undefined;
-          const good = given === undefined || (limits.fits(takes, filled) && !namesNoStore);
+          const good = given === undefined || (limits.satisfiesLimits(takes, filled) && !namesNoStore);
           expect(accepts(() => make(filled as never))).toBe(good);
           seen[`${good}`]++;
         }),

@@ -3,8 +3,15 @@ import { describe, expect, it } from "vitest";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { readEventStream } from "../../packages/sdk/core/store/rest-protocol.ts";
 import { SECRET } from "./arbitraries.ts";
-import { cut, cuts, type Ending, expectStable, settled, streamOf } from "./check-results.ts";
-import { watchedClock } from "./clocks.ts";
+import {
+  expectDocumentedError,
+  type StreamEnd,
+  settleWithClock,
+  splitBytes,
+  splitPositions,
+  streamOf,
+} from "./check-results.ts";
+import { recordingClock } from "./clocks.ts";
 
 describe("server-sent event streams", () => {
   const CHANNEL = "holdfast:wake:abc";
@@ -29,7 +36,7 @@ describe("server-sent event streams", () => {
   const lines = fc.array(fc.tuple(field, line, fc.constantFrom("\n", "\n", "\n\n", "\r\n")), {
     maxLength: 20,
   });
-  const endings = fc.constantFrom<Ending[]>("ends", "breaks", "stays open");
+  const endings = fc.constantFrom<StreamEnd[]>("ends", "breaks", "stays open");
   /** Arbitrary bytes, often line endings or the start of a message. */
   const garbage = fc
     .array(
@@ -58,10 +65,10 @@ describe("server-sent event streams", () => {
 
   it("readEventStream emits every complete data line, for any bytes and chunk boundaries", async () => {
     await fc.assert(
-      fc.asyncProperty(garbage, cuts, async (bytes, cuts) => {
+      fc.asyncProperty(garbage, splitPositions, async (bytes, cuts) => {
         const heard: string[] = [];
         await readEventStream(
-          streamOf(cut(bytes, cuts)),
+          streamOf(splitBytes(bytes, cuts)),
           (data) => void heard.push(data),
           new AbortController().signal,
         );
@@ -82,20 +89,23 @@ describe("server-sent event streams", () => {
         lines.map((lines) => encoder.encode(lines.flat().join(""))),
       ),
       ending: endings,
-      cuts,
+      cuts: splitPositions,
     });
     await fc.assert(
       fc.asyncProperty(answers, async ({ status, type, confirmed, bytes, ending, cuts }) => {
-        const clock = watchedClock();
+        const clock = recordingClock();
         const before = encoder.encode(confirmed ? `data: subscribe,${CHANNEL},1\n\n` : "");
         const all = Uint8Array.from([...before, ...bytes]);
         const fetch = async () =>
-          new Response(streamOf(cut(all, cuts), ending), { status, headers: { "content-type": type } });
+          new Response(streamOf(splitBytes(all, cuts), ending), {
+            status,
+            headers: { "content-type": type },
+          });
         const store = restStore({ url: "http://127.0.0.1:1", token: SECRET, fetch, clock });
         const heard: string[] = [];
         const leave = new AbortController();
         const work = store.subscribe?.(CHANNEL, (message) => void heard.push(message), leave.signal);
-        const outcome = await settled(clock, work ?? Promise.resolve());
+        const outcome = await settleWithClock(clock, work ?? Promise.resolve());
 
         const data = status === 200 ? dataOf(all) : [];
         const confirmation = data.some((text) => text.startsWith(`subscribe,${CHANNEL},`));
@@ -104,14 +114,14 @@ describe("server-sent event streams", () => {
         if ("error" in outcome) {
           // If a stream breaks, unread lines may be lost.
           expect(confirmation && ending !== "breaks").toBe(false);
-          expect(expectStable(outcome.error).code).toBe("unavailable");
+          expect(expectDocumentedError(outcome.error).code).toBe("unavailable");
           return;
         }
         made++;
         expect(confirmation).toBe(true);
         const { closed } = outcome.value as { closed: Promise<void> };
         if (ending === "stays open") leave.abort();
-        expect(await settled(clock, closed)).toEqual({ value: undefined });
+        expect(await settleWithClock(clock, closed)).toEqual({ value: undefined });
         if (ending === "breaks") expect(mine.slice(0, heard.length)).toEqual(heard);
         else expect(heard).toEqual(mine);
         expect(clock.badDelays).toEqual([]);
@@ -122,7 +132,7 @@ describe("server-sent event streams", () => {
   });
 
   it("subscribe rejects with a HoldfastError if the stream sends a line that never ends", async () => {
-    const clock = watchedClock();
+    const clock = recordingClock();
     const endless = () =>
       new ReadableStream<Uint8Array>({
         pull(controller) {
@@ -132,7 +142,7 @@ describe("server-sent event streams", () => {
     const fetch = async () => new Response(endless());
     const store = restStore({ url: "http://127.0.0.1:1", token: "t", fetch, clock });
     const work = store.subscribe?.(CHANNEL, () => {}, new AbortController().signal);
-    const outcome = await settled(clock, work ?? Promise.resolve());
+    const outcome = await settleWithClock(clock, work ?? Promise.resolve());
     expect("error" in outcome && outcome.error).toBeInstanceOf(HoldfastError);
   });
 });

@@ -3,9 +3,9 @@ import { describe, expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, type Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { clientOf, TTL_MS } from "./calls.ts";
-import { expectStable, settled } from "./check-results.ts";
-import { watchedClock } from "./clocks.ts";
+import { createTestClient, TTL_MS } from "./calls.ts";
+import { expectDocumentedError, settleWithClock } from "./check-results.ts";
+import { recordingClock } from "./clocks.ts";
 
 describe("P1 implausible server replies", () => {
   it("remainingMs() stays below both the granted and the requested TTL, for any numbers in the reply", async () => {
@@ -19,15 +19,15 @@ describe("P1 implausible server replies", () => {
       fc.asyncProperty(whole, remaining, whole, fc.boolean(), async (fence, remaining, now, several) => {
         const single = ["granted", fence + 1, remaining, "owner", now];
         const result = several ? ["granted", remaining, "owner", now, fence, fence + 1] : single;
-        const clock = watchedClock();
+        const clock = recordingClock();
         // A lease that's about to expire is extended before it's returned.
         const replies = [result];
         const fetch = async () =>
           Response.json({ result: replies.shift() ?? (several ? [remaining, remaining] : [remaining]) });
-        const { locks } = clientOf({ fetch, clock });
+        const { locks } = createTestClient({ fetch, clock });
         const options = { ttlMs: TTL_MS, waitMs: 1000 };
         const work = several ? locks.acquireAll(["a", "b"], options) : locks.acquire("a", options);
-        const outcome = await settled(clock, work);
+        const outcome = await settleWithClock(clock, work);
         // Such a short lease has no reliable time left when the reply arrives.
         if ("error" in outcome) return void expect(remaining < 3 || fence === 0).toBe(true);
         const lease = outcome.value as Lease;
@@ -42,9 +42,9 @@ describe("P1 implausible server replies", () => {
   it.each(["acquire", "request", "campaign", "acquireAll"])(
     '%s sends fewer than 400 requests in 9 seconds if the server replies "ended" to every attempt',
     async (name) => {
-      const clock = watchedClock();
+      const clock = recordingClock();
       const network = faultyFetch(async () => new Response('{"result":["ended"]}'));
-      const { locks } = clientOf({ fetch: network.fetch, clock });
+      const { locks } = createTestClient({ fetch: network.fetch, clock });
       const waiting = { ttlMs: TTL_MS, waitMs: 10_000 };
       const verbs: Record<string, () => Promise<unknown>> = {
         acquire: () => locks.acquire("name", waiting),
@@ -52,7 +52,7 @@ describe("P1 implausible server replies", () => {
         campaign: () => locks.election("name").campaign(),
         acquireAll: () => locks.acquireAll(["a", "b"], waiting),
       };
-      const work = verbs[name]?.().catch(expectStable);
+      const work = verbs[name]?.().catch(expectDocumentedError);
       await clock.advance(9000);
       // Each cycle is a 50 ms delay, an acquire, and a cancel.
       expect(network.requests.length).toBeLessThan(400);

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RestStoreOptions } from "../../packages/sdk/core/index.ts";
 import { anything, SECRET } from "./arbitraries.ts";
-import { calls, clientOf, TOKEN } from "./calls.ts";
-import { expectStable, settled, streamOf } from "./check-results.ts";
-import { watchedClock } from "./clocks.ts";
+import { calls, createTestClient, TOKEN } from "./calls.ts";
+import { expectDocumentedError, settleWithClock, streamOf } from "./check-results.ts";
+import { recordingClock } from "./clocks.ts";
 
 const PAGE = `<!doctype html><html><body><h1>502 Bad Gateway</h1>${SECRET}</body></html>`;
 /** A valid grant, which must not be accepted unless the status is 200. */
@@ -54,11 +54,14 @@ const someCall = fc.constantFrom(...Object.keys(calls));
 
 /** Returns the error that a call throws with this `fetch`. */
 async function errorOf(call: string, fetch: NonNullable<RestStoreOptions["fetch"]>) {
-  const clock = watchedClock();
-  const outcome = await settled(clock, calls[call]?.(clientOf({ fetch, clock })) ?? Promise.resolve());
+  const clock = recordingClock();
+  const outcome = await settleWithClock(
+    clock,
+    calls[call]?.(createTestClient({ fetch, clock })) ?? Promise.resolve(),
+  );
   expect(clock.badDelays).toEqual([]);
   if ("value" in outcome) throw new Error(`gave ${String(outcome.value)}`);
-  return expectStable(outcome.error);
+  return expectDocumentedError(outcome.error);
 }
 
 describe("P4, P10 invalid responses from the Redis REST endpoint", () => {

@@ -1,22 +1,26 @@
 import fc from "fast-check";
-import { anything, around, SECRET } from "./arbitraries.ts";
+import { anything, nearLimits, SECRET } from "./arbitraries.ts";
 
 /** An independent implementation of the documented option limits. The SDK must accept and reject the same values. */
 export interface Limit {
   /** Valid and invalid values, mostly near the limits. Never `undefined`, which always means omitted. */
   readonly values: fc.Arbitrary<unknown>;
-  good(value: unknown): boolean;
+  isValid(value: unknown): boolean;
 }
 
 const DAY_MS = 86_400_000;
 const MAX_MS = 2_147_483_647;
-const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;
+const ATTEMPT_ID_PATTERN = /^[A-Za-z0-9_.:-]{8,128}$/;
 
-export function whole(min: number, max: number, ...besides: unknown[]): Limit {
+export function integer(min: number, max: number, ...extraValues: unknown[]): Limit {
   return {
-    values: fc.oneof(around(min, max), fc.integer({ min, max }), fc.constantFrom(min, max, ...besides)),
-    good: (value) =>
-      besides.includes(value) ||
+    values: fc.oneof(
+      nearLimits(min, max),
+      fc.integer({ min, max }),
+      fc.constantFrom(min, max, ...extraValues),
+    ),
+    isValid: (value) =>
+      extraValues.includes(value) ||
       (typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max),
   };
 }
@@ -33,7 +37,7 @@ const signal: Limit = {
     ),
     anything,
   ),
-  good: (value) => value instanceof AbortSignal,
+  isValid: (value) => value instanceof AbortSignal,
 };
 
 const metadata: Limit = {
@@ -42,7 +46,7 @@ const metadata: Limit = {
     fc.integer({ min: 1018, max: 1028 }).map((length) => "x".repeat(length)),
     anything,
   ),
-  good(value) {
+  isValid(value) {
     try {
       const json: unknown = JSON.stringify(value);
       return typeof json === "string" && json.length <= 1024;
@@ -54,22 +58,22 @@ const metadata: Limit = {
 
 const attemptId: Limit = {
   values: fc.oneof(
-    fc.stringMatching(PLAIN),
+    fc.stringMatching(ATTEMPT_ID_PATTERN),
     fc.stringMatching(/^[A-Za-z0-9_.:-]{6,9}$/),
     fc.string({ minLength: 7, maxLength: 130 }),
     fc.constantFrom(`${SECRET}\n`, `${SECRET} `, "x".repeat(128), "x".repeat(129)),
     anything,
   ),
-  good: (value) => typeof value === "string" && PLAIN.test(value) && !value.endsWith("\n"),
+  isValid: (value) => typeof value === "string" && ATTEMPT_ID_PATTERN.test(value) && !value.endsWith("\n"),
 };
 
 const flag: Limit = {
   values: fc.oneof(fc.boolean(), anything),
-  good: (value) => typeof value === "boolean",
+  isValid: (value) => typeof value === "boolean",
 };
 
-const maxHold = around(10, 30_000, DAY_MS, MAX_MS);
-/** Checks `renew` in isolation. {@link holdFits} checks it against `ttlMs`. */
+const maxHold = nearLimits(10, 30_000, DAY_MS, MAX_MS);
+/** Checks `renew` in isolation. {@link maxHoldCoversTtl} checks it against `ttlMs`. */
 const renew: Limit = {
   values: fc.oneof(
     fc.boolean(),
@@ -78,41 +82,42 @@ const renew: Limit = {
     maxHold.map((maxHoldMs) => ({ maxHoldMs, more: 1 })),
     anything,
   ),
-  good: (value) =>
-    typeof value === "boolean" || (isRecord(value) && hasOnly(value, ["maxHoldMs"]) && "maxHoldMs" in value),
+  isValid: (value) =>
+    typeof value === "boolean" ||
+    (isRecord(value) && hasOnlyKeys(value, ["maxHoldMs"]) && "maxHoldMs" in value),
 };
 
 /** None of these values is a lease the caller holds. */
 const within: Limit = {
   values: fc.oneof(fc.constantFrom<unknown[]>({ name: "name" }, ""), anything),
-  good: () => false,
+  isValid: () => false,
 };
 
-const text = (pattern: RegExp): Limit => ({
+const matching = (pattern: RegExp): Limit => ({
   values: fc.oneof(fc.stringMatching(pattern), anything),
-  good: (value) => typeof value === "string" && pattern.test(value) && !value.endsWith("\n"),
+  isValid: (value) => typeof value === "string" && pattern.test(value) && !value.endsWith("\n"),
 });
 
-const ttlMs = whole(10, DAY_MS);
+const ttlMs = integer(10, DAY_MS);
 /** Time left until a deadline, which may have passed. */
 const waitMs: Limit = {
   values: fc.oneof(
-    whole(0, MAX_MS, Number.POSITIVE_INFINITY).values,
+    integer(0, MAX_MS, Number.POSITIVE_INFINITY).values,
     fc.double({ min: -1000, max: 1000 }),
     anything,
   ),
-  good: (value) => typeof value === "number" && (value < MAX_MS + 1 || value === Number.POSITIVE_INFINITY),
+  isValid: (value) => typeof value === "number" && (value < MAX_MS + 1 || value === Number.POSITIVE_INFINITY),
 };
 
 export type Limits = Readonly<Record<string, Limit>>;
 
 /** Options accepted by every call that acquires a lock, and by `createLocks` as defaults. */
-const shared: Limits = {
+const commonOptions: Limits = {
   ttlMs,
   renew,
-  lockDelayMs: whole(0, DAY_MS),
+  lockDelayMs: integer(0, DAY_MS),
   fair: flag,
-  claimMs: whole(100, 60_000),
+  claimMs: integer(100, 60_000),
 };
 
 const onPlace: Limit = {
@@ -120,77 +125,79 @@ const onPlace: Limit = {
     fc.constant(() => {}),
     anything,
   ),
-  good: (value) => typeof value === "function",
+  isValid: (value) => typeof value === "function",
 };
 /** Options that only apply to calls that wait. Add other options to `tryAcquire`. */
-const waiting: Limits = { waitMs, maxWaiters: whole(1, 1_000_000), maxRequests: whole(2, 1_000_000) };
-export const tryAcquire: Limits = { ...shared, signal, metadata, attemptId, within };
-export const acquire: Limits = { ...tryAcquire, ...waiting, steal: flag, onPlace };
+const waitOptions: Limits = { waitMs, maxWaiters: integer(1, 1_000_000), maxRequests: integer(2, 1_000_000) };
+export const tryAcquire: Limits = { ...commonOptions, signal, metadata, attemptId, within };
+export const acquire: Limits = { ...tryAcquire, ...waitOptions, steal: flag, onPlace };
 export const acquireAll: Limits = {
   ...tryAcquire,
-  ...waiting,
-  steal: { ...flag, good: (value) => value === false },
+  ...waitOptions,
+  steal: { ...flag, isValid: (value) => value === false },
 };
-export const defaults: Limits = { ...shared, ...waiting };
+export const defaults: Limits = { ...commonOptions, ...waitOptions };
 export const withWeight = (limits: Limits, permits: number): Limits => ({
   ...limits,
-  weight: whole(1, permits),
+  weight: integer(1, permits),
 });
 
-export const campaign: Limits = { signal, metadata, ttlMs, maxHoldMs: whole(1, MAX_MS) };
-export const observe: Limits = { signal, intervalMs: whole(100, 3_600_000) };
-export const latch: Limits = { count: whole(1, 100_000), keepMs: whole(1000, DAY_MS) };
+export const campaign: Limits = { signal, metadata, ttlMs, maxHoldMs: integer(1, MAX_MS) };
+export const observe: Limits = { signal, intervalMs: integer(100, 3_600_000) };
+export const latch: Limits = { count: integer(1, 100_000), keepMs: integer(1000, DAY_MS) };
 export const countDown: Limits = { attemptId, signal };
 export const latchWait: Limits = { waitMs, signal };
 export const list: Limits = {
   prefix: {
     values: fc.oneof(fc.string({ maxLength: 600, size: "max" }), anything),
-    good: (value) => typeof value === "string" && value.length <= 512,
+    isValid: (value) => typeof value === "string" && value.length <= 512,
   },
-  cursor: text(/^\d{1,20}$/),
-  limit: whole(1, 1000),
+  cursor: matching(/^\d{1,20}$/),
+  limit: integer(1, 1000),
 };
-export const survey: Limits = { ...list, limit: whole(1, 100), signal };
-export const forceRelease: Limits = { fence: whole(1, Number.MAX_SAFE_INTEGER) };
-export const semaphore: Limits = { permits: whole(1, 1_000_000) };
+export const survey: Limits = { ...list, limit: integer(1, 100), signal };
+export const forceRelease: Limits = { fence: integer(1, Number.MAX_SAFE_INTEGER) };
+export const semaphore: Limits = { permits: integer(1, 1_000_000) };
 export const guardedSet: Limits = {
-  fence: whole(1, Number.MAX_SAFE_INTEGER),
-  ttlMs: whole(1, 365 * DAY_MS),
+  fence: integer(1, Number.MAX_SAFE_INTEGER),
+  ttlMs: integer(1, 365 * DAY_MS),
   signal,
 };
-const { ttlMs: ____, ...deleting } = guardedSet;
-export const guardedDelete: Limits = deleting;
-export const guard: Limits = { keepMs: whole(60_000, 30 * DAY_MS) };
+const { ttlMs: ____, ...deleteOptions } = guardedSet;
+export const guardedDelete: Limits = deleteOptions;
+export const guard: Limits = { keepMs: integer(60_000, 30 * DAY_MS) };
 export const retry: Limits = {
-  retries: whole(0, 1000),
-  minDelayMs: whole(0, MAX_MS),
-  maxDelayMs: whole(0, MAX_MS),
+  retries: integer(0, 1000),
+  minDelayMs: integer(0, MAX_MS),
+  maxDelayMs: integer(0, MAX_MS),
 };
-export const timeoutMs = whole(1, MAX_MS);
+export const timeoutMs = integer(1, MAX_MS);
 
 /** Whether every option is valid in isolation. `undefined` means omitted. */
-export function fits(limits: Limits, value: unknown): boolean {
-  if (!isRecord(value) || !hasOnly(value, Object.keys(limits))) return false;
-  return Object.entries(value).every(([key, given]) => given === undefined || limits[key]?.good(given));
+export function satisfiesLimits(limits: Limits, value: unknown): boolean {
+  if (!isRecord(value) || !hasOnlyKeys(value, Object.keys(limits))) return false;
+  return Object.entries(value).every(
+    ([key, optionValue]) => optionValue === undefined || limits[key]?.isValid(optionValue),
+  );
 }
 
 /** Whether `maxHoldMs` covers the given TTL, or the shortest TTL if none is given. */
-export function holdFits(ttl: unknown, hold: unknown): boolean {
-  return whole(Number(ttl ?? 10), MAX_MS).good(hold);
+export function maxHoldCoversTtl(ttl: unknown, maxHoldMs: unknown): boolean {
+  return integer(Number(ttl ?? 10), MAX_MS).isValid(maxHoldMs);
 }
 
 /** Generates valid and invalid options: mostly known ones, and rarely an unknown option or a non-object. */
-export function optionsOf(limits: Limits): fc.Arbitrary<unknown> {
+export function arbitraryOptions(limits: Limits): fc.Arbitrary<unknown> {
   // Most options are omitted, so that the whole object is often valid.
   const absent = { weight: Object.keys(limits).length, arbitrary: fc.constant(undefined) };
-  const known = Object.fromEntries(
+  const knownOptions = Object.fromEntries(
     Object.entries(limits).map(([key, { values }]) => [
       key,
       fc.oneof(absent, { weight: 3, arbitrary: values }),
     ]),
   );
-  const record = fc.record(known, { requiredKeys: [] });
-  const unknown = fc.constantFrom(
+  const record = fc.record(knownOptions, { requiredKeys: [] });
+  const unknownKey = fc.constantFrom(
     "ttl",
     "timeout",
     "TTLMS",
@@ -204,7 +211,7 @@ export function optionsOf(limits: Limits): fc.Arbitrary<unknown> {
     { weight: 12, arbitrary: record },
     {
       weight: 1,
-      arbitrary: fc.tuple(record, unknown, anything).map(([options, key, value]) => {
+      arbitrary: fc.tuple(record, unknownKey, anything).map(([options, key, value]) => {
         return Object.defineProperty(options, key, { value, enumerable: true });
       }),
     },
@@ -216,6 +223,6 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function hasOnly(value: object, keys: readonly string[]): boolean {
+function hasOnlyKeys(value: object, keys: readonly string[]): boolean {
   return Object.keys(value).every((key) => keys.includes(key));
 }

@@ -5,160 +5,176 @@ import { type FaultyFetch, faultyFetch, manualClock } from "../../packages/dev/t
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { HoldfastError, type Locks } from "../../packages/sdk/core/index.ts";
 import { SECRET } from "./arbitraries.ts";
-import { type Client, clientOf } from "./calls.ts";
-import { errorText, soon } from "./check-results.ts";
+import { type Client, createTestClient } from "./calls.ts";
+import { captureOutcome, errorText } from "./check-results.ts";
 import * as limits from "./limits.ts";
 
 export type Options = Readonly<Record<string, unknown>>;
 
 /** A public function with options. */
-export interface Verb {
-  readonly takes: limits.Limits;
+export interface MethodSpec {
+  readonly optionLimits: limits.Limits;
   /** Whether it can be called without options. */
   readonly optional?: boolean;
   /** Constraints that span multiple options. */
-  readonly also?: (options: Options, defaults: Options) => boolean;
-  readonly call: (client: RefusingClient, options: unknown) => Promise<unknown>;
+  readonly crossCheck?: (options: Options, defaults: Options) => boolean;
+  readonly call: (client: UnauthorizedClient, options: unknown) => Promise<unknown>;
 }
 
 const PERMITS = 7;
-const work = () => {};
-const bad = (value: unknown) => value as never;
+const noop = () => {};
+const unchecked = (value: unknown) => value as never;
 
 /** Checks that `maxHoldMs`, if set, is at least the call's own TTL. A default TTL is shortened to fit. */
-export function holds(options: Options, defaults: Options): boolean {
+export function isMaxHoldValid(options: Options, defaults: Options): boolean {
   const renew = options.renew === undefined ? defaults.renew : options.renew;
-  return !limits.isRecord(renew) || limits.holdFits(options.ttlMs, renew.maxHoldMs);
+  return !limits.isRecord(renew) || limits.maxHoldCoversTtl(options.ttlMs, renew.maxHoldMs);
 }
 
-const taking = (call: (locks: Locks, options: never) => Promise<unknown>, takes = limits.acquire): Verb => ({
-  takes: { ...takes, weight: takes.weight ?? NO_WEIGHT },
+const acquireMethod = (
+  call: (locks: Locks, options: never) => Promise<unknown>,
+  optionLimits = limits.acquire,
+): MethodSpec => ({
+  optionLimits: { ...optionLimits, weight: optionLimits.weight ?? NO_WEIGHT },
   optional: true,
-  also: holds,
-  call: ({ locks }, options) => call(locks, bad(options)),
+  crossCheck: isMaxHoldValid,
+  call: ({ locks }, options) => call(locks, unchecked(options)),
 });
 /** Only semaphores have weights. */
-const NO_WEIGHT: limits.Limit = { values: fc.constantFrom<unknown[]>(1, null, "1"), good: () => false };
+const NO_WEIGHT: limits.Limit = { values: fc.constantFrom<unknown[]>(1, null, "1"), isValid: () => false };
 
 const semaphore = (locks: Locks) => locks.semaphore("name", { permits: PERMITS });
 /** Every public function with options. */
-export const verbs: Record<string, Verb> = {
-  acquire: taking((locks, options) => locks.acquire("name", options)),
-  tryAcquire: taking((locks, options) => locks.tryAcquire("name", options), limits.tryAcquire),
-  request: taking((locks, options) => locks.request("name", options, work)),
+export const METHODS: Record<string, MethodSpec> = {
+  acquire: acquireMethod((locks, options) => locks.acquire("name", options)),
+  tryAcquire: acquireMethod((locks, options) => locks.tryAcquire("name", options), limits.tryAcquire),
+  request: acquireMethod((locks, options) => locks.request("name", options, noop)),
   acquireAll: {
-    takes: limits.acquireAll,
+    optionLimits: limits.acquireAll,
     optional: true,
-    also: holds,
-    call: ({ locks }, options) => locks.acquireAll(["a", "b"], bad(options)),
+    crossCheck: isMaxHoldValid,
+    call: ({ locks }, options) => locks.acquireAll(["a", "b"], unchecked(options)),
   },
-  "read.acquire": taking((locks, options) => locks.readWrite("name").read.acquire(options)),
-  "read.tryAcquire": taking(
+  "read.acquire": acquireMethod((locks, options) => locks.readWrite("name").read.acquire(options)),
+  "read.tryAcquire": acquireMethod(
     (locks, options) => locks.readWrite("name").read.tryAcquire(options),
     limits.tryAcquire,
   ),
-  "write.request": taking((locks, options) => locks.readWrite("name").write.request(options, work)),
-  "semaphore.acquire": taking(
+  "write.request": acquireMethod((locks, options) => locks.readWrite("name").write.request(options, noop)),
+  "semaphore.acquire": acquireMethod(
     (locks, options) => semaphore(locks).acquire(options),
     limits.withWeight(limits.acquire, PERMITS),
   ),
-  "semaphore.tryAcquire": taking(
+  "semaphore.tryAcquire": acquireMethod(
     (locks, options) => semaphore(locks).tryAcquire(options),
     limits.withWeight(limits.tryAcquire, PERMITS),
   ),
-  "semaphore.request": taking(
-    (locks, options) => semaphore(locks).request(options, work),
+  "semaphore.request": acquireMethod(
+    (locks, options) => semaphore(locks).request(options, noop),
     limits.withWeight(limits.acquire, PERMITS),
   ),
   semaphore: {
-    takes: limits.semaphore,
-    also: ({ permits }) => permits !== undefined,
-    call: async ({ locks }, options) => locks.semaphore("name", bad(options)).acquire(),
+    optionLimits: limits.semaphore,
+    crossCheck: ({ permits }) => permits !== undefined,
+    call: async ({ locks }, options) => locks.semaphore("name", unchecked(options)).acquire(),
   },
   campaign: {
-    takes: limits.campaign,
+    optionLimits: limits.campaign,
     optional: true,
-    also: ({ ttlMs, maxHoldMs }) => maxHoldMs === undefined || limits.holdFits(ttlMs, maxHoldMs),
-    call: ({ locks }, options) => locks.election("name").campaign(bad(options)),
+    crossCheck: ({ ttlMs, maxHoldMs }) =>
+      maxHoldMs === undefined || limits.maxHoldCoversTtl(ttlMs, maxHoldMs),
+    call: ({ locks }, options) => locks.election("name").campaign(unchecked(options)),
   },
   observe: {
-    takes: limits.observe,
+    optionLimits: limits.observe,
     optional: true,
     call: async ({ locks }, options) =>
-      locks.election("name").observe(bad(options))[Symbol.asyncIterator]().next(),
+      locks.election("name").observe(unchecked(options))[Symbol.asyncIterator]().next(),
   },
   latch: {
-    takes: limits.latch,
-    also: ({ count }) => count !== undefined,
-    call: async ({ locks }, options) => locks.latch("name", bad(options)).remaining(),
+    optionLimits: limits.latch,
+    crossCheck: ({ count }) => count !== undefined,
+    call: async ({ locks }, options) => locks.latch("name", unchecked(options)).remaining(),
   },
   countDown: {
-    takes: limits.countDown,
+    optionLimits: limits.countDown,
     optional: true,
-    call: ({ locks }, options) => locks.latch("name", { count: 3 }).countDown(1, bad(options)),
+    call: ({ locks }, options) => locks.latch("name", { count: 3 }).countDown(1, unchecked(options)),
   },
   "latch.wait": {
-    takes: limits.latchWait,
+    optionLimits: limits.latchWait,
     optional: true,
-    call: ({ locks }, options) => locks.latch("name", { count: 3 }).wait(bad(options)),
+    call: ({ locks }, options) => locks.latch("name", { count: 3 }).wait(unchecked(options)),
   },
-  list: { takes: limits.list, optional: true, call: ({ locks }, options) => locks.list(bad(options)) },
-  survey: {
-    takes: limits.survey,
+  list: {
+    optionLimits: limits.list,
     optional: true,
-    call: ({ store }, options) => survey(store, "holdfast", bad(options)),
+    call: ({ locks }, options) => locks.list(unchecked(options)),
+  },
+  survey: {
+    optionLimits: limits.survey,
+    optional: true,
+    call: ({ store }, options) => survey(store, "holdfast", unchecked(options)),
   },
   forceRelease: {
-    takes: limits.forceRelease,
+    optionLimits: limits.forceRelease,
     optional: true,
-    call: ({ locks }, options) => locks.forceRelease("name", bad(options)),
+    call: ({ locks }, options) => locks.forceRelease("name", unchecked(options)),
   },
   "guard.set": {
-    takes: limits.guardedSet,
-    also: ({ fence }) => fence !== undefined,
-    call: ({ guard }, options) => guard.set("key", "value", bad(options)),
+    optionLimits: limits.guardedSet,
+    crossCheck: ({ fence }) => fence !== undefined,
+    call: ({ guard }, options) => guard.set("key", "value", unchecked(options)),
   },
   "guard.delete": {
-    takes: limits.guardedDelete,
-    also: ({ fence }) => fence !== undefined,
-    call: ({ guard }, options) => guard.delete("key", bad(options)),
+    optionLimits: limits.guardedDelete,
+    crossCheck: ({ fence }) => fence !== undefined,
+    call: ({ guard }, options) => guard.delete("key", unchecked(options)),
   },
 };
 
 /** Predicts a call's result from the option limits. */
-export function expected({ takes, optional, also }: Verb, options: unknown, defaults: object): CallResult {
+export function expectedResult(
+  { optionLimits, optional, crossCheck }: MethodSpec,
+  options: unknown,
+  defaults: object,
+): CallResult {
   if (options === undefined) return optional ? "sent" : "refused";
-  if (!limits.fits(takes, options) || also?.(options as never, defaults as never) === false) return "refused";
+  if (
+    !limits.satisfiesLimits(optionLimits, options) ||
+    crossCheck?.(options as never, defaults as never) === false
+  )
+    return "refused";
   return (options as { signal?: AbortSignal }).signal?.aborted ? "aborted" : "sent";
 }
 
 /** `refused`: rejected without a request. `aborted`: canceled by the caller. `sent`: reached the store. */
 export type CallResult = "refused" | "aborted" | "sent";
 
-export type RefusingClient = Client & { readonly network: FaultyFetch };
+export type UnauthorizedClient = Client & { readonly network: FaultyFetch };
 
 /** A client whose store rejects the token, so every valid call fails after one request. */
-export function refusing(defaults: object = {}): RefusingClient {
+export function unauthorizedClient(defaults: object = {}): UnauthorizedClient {
   const network = faultyFetch(async () => new Response("", { status: 401 }));
-  return { ...clientOf({ fetch: network.fetch, clock: manualClock() }, defaults), network };
+  return { ...createTestClient({ fetch: network.fetch, clock: manualClock() }, defaults), network };
 }
 
 /** Runs the call and classifies its result. Throws if it isn't a `CallResult`. */
 export async function callResult(
-  client: Pick<RefusingClient, "network">,
+  client: Pick<UnauthorizedClient, "network">,
   call: () => Promise<unknown>,
 ): Promise<CallResult> {
-  const outcome = await soon(call);
-  const sent = client.network.requests.length;
+  const outcome = await captureOutcome(call);
+  const requestCount = client.network.requests.length;
   client.network.clear();
   if ("value" in outcome) throw new Error(`gave ${inspect(outcome.value)}`);
   const { error } = outcome;
-  if (error === SECRET && sent === 0) return "aborted";
+  if (error === SECRET && requestCount === 0) return "aborted";
   expect(error).toBeInstanceOf(HoldfastError);
   const { code, lock } = error as HoldfastError;
   // Errors include the lock name, and the secret is a valid lock name.
   if (lock !== SECRET) expect(errorText(error)).not.toContain("sEcret");
-  expect([code, sent > 0]).toEqual(
+  expect([code, requestCount > 0]).toEqual(
     code === "unauthorized" ? ["unauthorized", true] : ["invalid-argument", false],
   );
   return code === "unauthorized" ? "sent" : "refused";

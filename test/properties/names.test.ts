@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { buildKeys, parseName } from "../../packages/sdk/core/names.ts";
 import { anything, names, namespaces, strings } from "./arbitraries.ts";
-import { named } from "./calls.ts";
+import { namedLockCalls } from "./calls.ts";
 
 /** The keys and arguments of the scripts that a client sent. */
 interface Sent {
@@ -34,7 +34,7 @@ async function codeOf(call: () => Promise<unknown>): Promise<unknown> {
 async function keysBehind(namespace: string, name: string): Promise<Set<string>> {
   const { store, sent } = refusing();
   const locks = createLocks({ store, namespace });
-  for (const [verb, call] of Object.entries(named))
+  for (const [verb, call] of Object.entries(namedLockCalls))
     expect(await codeOf(() => call(locks, name)), verb).toBe("refused");
   return new Set(sent.flatMap(({ keys }) => keys));
 }
@@ -134,7 +134,7 @@ describe("P11 lock names and Redis keys", () => {
     const locks = createLocks({ store });
     await fc.assert(
       fc.asyncProperty(none, async (name) => {
-        for (const [verb, call] of Object.entries(named))
+        for (const [verb, call] of Object.entries(namedLockCalls))
           expect(await codeOf(() => call(locks, name as string)), verb).toBe("invalid-argument");
         expect(await codeOf(() => locks.acquireAll(["one", name as string, "two"]))).toBe("invalid-argument");
         expect(sent).toEqual([]);

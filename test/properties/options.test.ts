@@ -5,18 +5,18 @@ import * as limits from "./limits.ts";
 import {
   type CallResult,
   callResult,
-  expected,
-  holds,
+  expectedResult,
+  isMaxHoldValid,
+  METHODS,
+  type MethodSpec,
   type Options,
-  refusing,
-  type Verb,
-  verbs,
+  unauthorizedClient,
 } from "./methods.ts";
 
 function fitsAsDefaults(defaults: unknown): boolean {
   return (
     defaults === undefined ||
-    (limits.fits(limits.defaults, defaults) && holds(defaults as Options, {}) === true)
+    (limits.satisfiesLimits(limits.defaults, defaults) && isMaxHoldValid(defaults as Options, {}) === true)
   );
 }
 
@@ -25,15 +25,15 @@ describe("P12 option validation", () => {
     expect(Object.keys(limits.acquire).sort()).toEqual(Object.keys(OPTIONS).sort());
   });
 
-  it.each(Object.entries(verbs))(
+  it.each(Object.entries(METHODS))(
     "%s accepts the documented options and rejects others with invalid-argument before sending a request",
     async (_, verb) => {
-      const client = refusing();
+      const client = unauthorizedClient();
       const fates = new Map<CallResult, number>();
       await fc.assert(
-        fc.asyncProperty(limits.optionsOf(verb.takes), async (options) => {
+        fc.asyncProperty(limits.arbitraryOptions(verb.optionLimits), async (options) => {
           const fate = await callResult(client, () => verb.call(client, options));
-          expect(fate).toBe(expected(verb, options, {}));
+          expect(fate).toBe(expectedResult(verb, options, {}));
           fates.set(fate, (fates.get(fate) ?? 0) + 1);
         }),
         { numRuns: 250 },
@@ -46,15 +46,17 @@ describe("P12 option validation", () => {
   it.each(["acquire", "campaign"])(
     "%s validates its options after applying the client's defaults",
     async (verb) => {
-      const { call, takes, ...rest } = verbs[verb] as Verb;
+      const { call, optionLimits: takes, ...rest } = METHODS[verb] as MethodSpec;
       await fc.assert(
         fc.asyncProperty(
-          limits.optionsOf(limits.defaults).filter((defaults) => fitsAsDefaults(defaults)),
-          limits.optionsOf(takes),
+          limits.arbitraryOptions(limits.defaults).filter((defaults) => fitsAsDefaults(defaults)),
+          limits.arbitraryOptions(takes),
           async (defaults, options) => {
-            const client = refusing(defaults as object);
+            const client = unauthorizedClient(defaults as object);
             const fate = await callResult(client, () => call(client, options));
-            expect(fate).toBe(expected({ call, takes, ...rest }, options, (defaults ?? {}) as object));
+            expect(fate).toBe(
+              expectedResult({ call, optionLimits: takes, ...rest }, options, (defaults ?? {}) as object),
+            );
           },
         ),
         { numRuns: 250 },

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
-import { watchedClock } from "./clocks.ts";
+import { recordingClock } from "./clocks.ts";
 
 describe("P8 renewal timing", () => {
   const thousandths = (min: number, max: number) =>
@@ -37,7 +37,7 @@ describe("P8 renewal timing", () => {
     let renewals = 0;
     await fc.assert(
       fc.asyncProperty(scenes, async ({ scale, leases, delay }) => {
-        const clock = watchedClock();
+        const clock = recordingClock();
         const known = new Map<string, Known>();
         const violations: string[] = [];
         const shortestMs = Math.min(...leases.map(({ ttl }) => ttl)) * scale;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { type TryOutcome, withRetries } from "../../packages/sdk/core/store/index.ts";
-import { watchedClock } from "./clocks.ts";
+import { recordingClock } from "./clocks.ts";
 
 describe("retries", () => {
   const LONGEST_MS = 2_147_483_647;
@@ -34,7 +34,7 @@ describe("retries", () => {
     let retried = 0;
     await fc.assert(
       fc.asyncProperty(scenes, async ({ policy, timeoutMs, budgetMs, attemptMs, tries }) => {
-        const clock = watchedClock();
+        const clock = recordingClock();
         const limited = budgetMs !== undefined && budgetMs !== Number.POSITIVE_INFINITY;
         const longestPauseMs = limited ? budgetMs : Math.max(timeoutMs, policy.maxDelayMs);
         const endsAt = limited ? budgetMs : Number.POSITIVE_INFINITY;
@@ -106,7 +106,7 @@ describe("retries", () => {
   });
 
   it('latch.wait with waitMs: Infinity rejects with "unavailable" instead of obeying a four-month Retry-After', async () => {
-    const clock = watchedClock();
+    const clock = recordingClock();
     const busy = async () => new Response("", { status: 429, headers: { "retry-after": "10000000" } });
     const store = restStore({ url: "http://127.0.0.1:1", token: "t", fetch: busy, clock });
     const wait = createLocks({ store, clock })

@@ -20,20 +20,20 @@ const FAILURES: Partial<Record<Outage, SendOutcome>> = {
 
 /** A store that reaches `database` in virtual time, with default retries and timeouts but no subscriptions. */
 export function slowStore(clock: Clock, { subscribe: _, ...database }: Store, network: Network): Store {
-  const sending =
+  const createSend =
     (execute: () => Promise<Reply>): Transport["send"] =>
     async (_commands, signal) => {
-      const travel = (ms: number) => sleep(clock, ms, signal());
+      const delay = (ms: number) => sleep(clock, ms, signal());
       const outage = network.outage?.();
-      await travel(outage === "lost requests" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
+      await delay(outage === "lost requests" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
       const outcome = (outage && FAILURES[outage]) ?? { result: await execute() };
-      await travel(outage === "lost replies" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
+      await delay(outage === "lost replies" ? Number.POSITIVE_INFINITY : network.roundTripMs / 2);
       return [outcome];
     };
   return {
     ...database,
     run(script, keys, args, options) {
-      const send = sending(() => database.run(script, keys, args));
+      const send = createSend(() => database.run(script, keys, args));
       return createStore({ send }, { clock }).run(script, keys, args, options);
     },
   };
@@ -41,14 +41,14 @@ export function slowStore(clock: Clock, { subscribe: _, ...database }: Store, ne
 
 /** Advances the clock by `forMs`. Returns "ok" or the call's error code, and when the call settled. */
 export async function outcomeOf(clock: ManualClock, call: Promise<unknown>, forMs: number) {
-  let ended = { outcome: "still waiting", atMs: Number.POSITIVE_INFINITY };
-  const end = (outcome: string) => {
-    ended = { outcome, atMs: clock.now() };
+  let result = { outcome: "still waiting", atMs: Number.POSITIVE_INFINITY };
+  const settle = (outcome: string) => {
+    result = { outcome, atMs: clock.now() };
   };
   call.then(
-    () => end("ok"),
-    (error) => end(error.code ?? String(error)),
+    () => settle("ok"),
+    (error) => settle(error.code ?? String(error)),
   );
   await clock.advance(forMs);
-  return ended;
+  return result;
 }

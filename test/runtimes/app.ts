@@ -28,7 +28,7 @@ export interface App extends Disposable {
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 /** The Redis clients that the adapters support. */
-const CLIENTS = ["@upstash/redis", "ioredis", "redis"];
+const REDIS_CLIENTS = ["@upstash/redis", "ioredis", "redis"];
 
 /** Requires the packages to be built first. */
 export async function buildApp(): Promise<App> {
@@ -36,7 +36,7 @@ export async function buildApp(): Promise<App> {
   try {
     await installPackage(folder);
     // Link the latest client versions, which are installed in this folder.
-    for (const name of CLIENTS) {
+    for (const name of REDIS_CLIENTS) {
       mkdirSync(dirname(join(folder, "node_modules", name)), { recursive: true });
       symlinkSync(join(HERE, "node_modules", name), join(folder, "node_modules", name));
     }
@@ -56,13 +56,13 @@ export async function buildApp(): Promise<App> {
     const page = join(folder, "page");
     await bundle({ input: join(source, "global.js"), platform: "browser" }, { dir: page });
     const script = join(folder, "script", "global.js");
-    const whole = { file: script, format: "iife", codeSplitting: false } as const;
-    await bundle({ input: join(source, "global.js"), platform: "browser" }, whole);
+    const singleFileOutput = { file: script, format: "iife", codeSplitting: false } as const;
+    await bundle({ input: join(source, "global.js"), platform: "browser" }, singleFileOutput);
 
     return {
       folder,
       program: join(source, "process.js"),
-      worker: modules(worker, "worker.js"),
+      worker: readModules(worker, "worker.js"),
       page,
       script,
       [Symbol.dispose]: () => rmSync(folder, { recursive: true }),
@@ -81,7 +81,7 @@ async function bundle(options: RolldownOptions, output: OutputOptions): Promise<
   await build.close();
 }
 
-function modules(folder: string, main: string): ReadonlyMap<string, string> {
+function readModules(folder: string, main: string): ReadonlyMap<string, string> {
   const files = readdirSync(folder).filter((file) => file !== main);
   return new Map([main, ...files].map((file) => [file, readFileSync(join(folder, file), "utf8")]));
 }

@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd, workerdVersion } from "../support/workerd.ts";
 import type { App } from "./app.ts";
@@ -16,10 +16,10 @@ import type { RunByName } from "./hosts/global.ts";
 import { npmNodeFile } from "./npm-node.ts";
 import { upstash } from "./scenarios/acquire.ts";
 import { AWAIT_USING, scenarios } from "./scenarios/index.ts";
-import type { Report, Setting } from "./scenarios/scenario.ts";
+import type { Report, ScenarioConfig } from "./scenarios/scenario.ts";
 import { tcpScenarios } from "./scenarios/tcp.ts";
 
-const LINES_KEPT = 10;
+const MAX_ERROR_LINES = 10;
 
 /**
  * Runs a script that prints one JSON line per scenario (and optionally its runtime version), then exits on its own.
@@ -29,7 +29,7 @@ const LINES_KEPT = 10;
  */
 async function runProgram(
   [file = "", ...args]: readonly string[],
-  { app, report, signal }: Stage,
+  { app, report, signal }: RunContext,
 ): Promise<string> {
   const child = spawn(file, args, {
     cwd: app.folder,
@@ -40,26 +40,26 @@ async function runProgram(
     killSignal: "SIGKILL",
   });
   let version = "";
-  const complaints: string[] = [];
+  const errorLines: string[] = [];
   createInterface({ input: child.stderr }).on("line", (line) => {
-    complaints.push(line);
-    if (complaints.length > LINES_KEPT) complaints.shift();
+    errorLines.push(line);
+    if (errorLines.length > MAX_ERROR_LINES) errorLines.shift();
   });
   createInterface({ input: child.stdout }).on("line", (line) => {
-    if (!line.startsWith("{")) return complaints.push(line);
-    const said = JSON.parse(line);
-    if (typeof said.version === "string") version = said.version;
-    else report(said);
+    if (!line.startsWith("{")) return errorLines.push(line);
+    const message = JSON.parse(line);
+    if (typeof message.version === "string") version = message.version;
+    else report(message);
   });
   const [code, killedBy] = await once(child, "close");
-  if (code !== 0) throw new Error([`ended with ${code ?? killedBy}`, ...complaints].join("\n"));
+  if (code !== 0) throw new Error([`ended with ${code ?? killedBy}`, ...errorLines].join("\n"));
   return version;
 }
 
-export interface Column {
+export interface Runtime {
   readonly name: string;
   /** Unsupported scenarios, with reasons. The test fails if one of them works. */
-  readonly lacks: Readonly<Record<string, string>>;
+  readonly unsupportedScenarios: Readonly<Record<string, string>>;
   /** Why the runtime cannot run on this machine; undefined if it can. */
   missing(): string | undefined;
   /**
@@ -67,7 +67,7 @@ export interface Column {
    *
    * @returns the runtime's version.
    */
-  run(stage: Stage): Promise<string>;
+  run(context: RunContext): Promise<string>;
 }
 
 /** Marks every TCP scenario as unsupported. */
@@ -75,9 +75,9 @@ export const withoutTcp = (reason: string): Readonly<Record<string, string>> =>
   Object.fromEntries(tcpScenarios.map(({ name }) => [name, reason]));
 
 /** The inputs for testing one runtime. */
-export interface Stage {
+export interface RunContext {
   readonly app: App;
-  readonly setting: Setting;
+  readonly setting: ScenarioConfig;
   /** The browser page's URL. Its origin differs from the gateway's and the worker's. */
   readonly pageUrl: string;
   readonly report: (report: Report) => void;
@@ -85,101 +85,121 @@ export interface Stage {
 }
 
 /** Another major version of Node, installed from npm. */
-export function npmNode(major: number): Column {
+export function npmNode(major: number): Runtime {
   const file = npmNodeFile(major);
   return {
     name: `Node ${major}`,
-    lacks: { [AWAIT_USING]: "Node supports the syntax since version 24; compilers translate it" },
-    missing: missing(file),
-    run: (stage) => runProgram([file, stage.app.program, JSON.stringify(stage.setting)], stage),
+    unsupportedScenarios: {
+      [AWAIT_USING]: "Node supports the syntax since version 24; compilers translate it",
+    },
+    missing: requiresFile(file),
+    run: (context) => runProgram([file, context.app.program, JSON.stringify(context.setting)], context),
   };
 }
 
 /** The Node version that runs the tests: 24, also from npm. */
-export const ownNode: Column = {
+export const currentNode: Runtime = {
   name: `Node ${process.versions.node.split(".")[0]}`,
-  lacks: {},
+  unsupportedScenarios: {},
   missing: () => undefined,
-  run: (stage) => runProgram([process.execPath, stage.app.program, JSON.stringify(stage.setting)], stage),
+  run: (context) =>
+    runProgram([process.execPath, context.app.program, JSON.stringify(context.setting)], context),
 };
 
 /** Locates the real executable so it can be killed. The `.bin` wrapper would spawn it as a child process. */
-const binary = (path: string): string => fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
+const binaryPath = (path: string): string =>
+  fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
 
-const missing = (file: string) => () => (existsSync(file) ? undefined : `npm has not brought ${file}`);
+const requiresFile = (file: string) => () => (existsSync(file) ? undefined : `npm has not brought ${file}`);
 
 /** Scenarios whose clients read environment variables. Holdfast itself needs only network access. */
-const READS_VARIABLES = [upstash, ...tcpScenarios].map(({ name }) => name);
+const ENV_SCENARIOS = [upstash, ...tcpScenarios].map(({ name }) => name);
 
-export const denoFile = binary("deno/deno");
-export const bunFile = binary("bun/bin/bun.exe");
+export const denoFile = binaryPath("deno/deno");
+export const bunFile = binaryPath("bun/bin/bun.exe");
 
-export const deno: Column = {
+export const deno: Runtime = {
   name: "Deno",
-  lacks: {},
-  missing: missing(denoFile),
-  async run(stage) {
-    const others = scenarios.map(({ name }) => name).filter((name) => !READS_VARIABLES.includes(name));
-    await runDeno(stage, [], others);
-    return runDeno(stage, ["--allow-env"], READS_VARIABLES);
+  unsupportedScenarios: {},
+  missing: requiresFile(denoFile),
+  async run(context) {
+    const otherScenarios = scenarios.map(({ name }) => name).filter((name) => !ENV_SCENARIOS.includes(name));
+    await runDeno(context, [], otherScenarios);
+    return runDeno(context, ["--allow-env"], ENV_SCENARIOS);
   },
 };
 
-function runDeno(stage: Stage, rights: readonly string[], names: readonly string[]): Promise<string> {
-  const given = ["--no-prompt", "--allow-net=127.0.0.1", ...rights];
-  const offline = ["--cached-only", "--node-modules-dir=manual"];
-  const { program } = stage.app;
+function runDeno(
+  context: RunContext,
+  permissions: readonly string[],
+  names: readonly string[],
+): Promise<string> {
+  const permissionFlags = ["--no-prompt", "--allow-net=127.0.0.1", ...permissions];
+  const offlineFlags = ["--cached-only", "--node-modules-dir=manual"];
+  const { program } = context.app;
   return runProgram(
-    [denoFile, "run", ...given, ...offline, program, JSON.stringify(stage.setting), JSON.stringify(names)],
-    stage,
+    [
+      denoFile,
+      "run",
+      ...permissionFlags,
+      ...offlineFlags,
+      program,
+      JSON.stringify(context.setting),
+      JSON.stringify(names),
+    ],
+    context,
   );
 }
 
-export const bun: Column = {
+export const bun: Runtime = {
   name: "Bun",
-  lacks: {},
-  missing: missing(bunFile),
-  run: (stage) => runProgram([bunFile, "run", stage.app.program, JSON.stringify(stage.setting)], stage),
+  unsupportedScenarios: {},
+  missing: requiresFile(bunFile),
+  run: (context) =>
+    runProgram([bunFile, "run", context.app.program, JSON.stringify(context.setting)], context),
 };
 
-const HOST = fileURLToPath(new URL("./hosts/edge-vm.ts", import.meta.url));
+const EDGE_VM_HOST = fileURLToPath(new URL("./hosts/edge-vm.ts", import.meta.url));
 
-export const edgeVm: Column = {
+export const edgeVm: Runtime = {
   name: "edge-runtime",
-  lacks: withoutTcp("edge functions have no TCP"),
+  unsupportedScenarios: withoutTcp("edge functions have no TCP"),
   missing: () => undefined,
-  async run(stage) {
-    await runProgram([process.execPath, HOST, stage.app.script, JSON.stringify(stage.setting)], stage);
+  async run(context) {
+    await runProgram(
+      [process.execPath, EDGE_VM_HOST, context.app.script, JSON.stringify(context.setting)],
+      context,
+    );
     return createRequire(import.meta.url)("@edge-runtime/vm/package.json").version;
   },
 };
 
-const PAGE =
+const PAGE_HTML =
   '<!doctype html><title>Holdfast</title><link rel="icon" href="data:,"><script type="module" src="/global.js"></script>';
 
-export function servePage(folder: string): Promise<Serving> {
+export function servePage(folder: string): Promise<RunningServer> {
   return serve(async (request, response) => {
     const file = basename(new URL(request.url ?? "/", "http://page").pathname);
-    if (file === "") return response.writeHead(200, { "content-type": "text/html" }).end(PAGE);
+    if (file === "") return response.writeHead(200, { "content-type": "text/html" }).end(PAGE_HTML);
     const code = await readFile(join(folder, file)).catch(() => undefined);
     if (code) response.writeHead(200, { "content-type": "text/javascript" }).end(code);
     else response.writeHead(404).end();
   });
 }
 
-export const chromium: Column = {
+export const chromium: Runtime = {
   name: "Chromium",
-  lacks: withoutTcp("pages have no TCP"),
+  unsupportedScenarios: withoutTcp("pages have no TCP"),
   missing: () => (chromiumPath() === null ? "Chromium is not installed" : undefined),
   async run({ setting, pageUrl, report, signal }) {
     const browser = await startChromium();
-    const end = () => void browser.close();
-    signal.addEventListener("abort", end, { once: true });
-    const complaints: string[] = [];
+    const closeBrowser = () => void browser.close();
+    signal.addEventListener("abort", closeBrowser, { once: true });
+    const errorLines: string[] = [];
     try {
       const page = await browser.newPage();
-      page.on("pageerror", (error) => complaints.push(String(error)));
-      page.on("console", (message) => complaints.push(message.text()));
+      page.on("pageerror", (error) => errorLines.push(String(error)));
+      page.on("console", (message) => errorLines.push(message.text()));
       await page.goto(pageUrl);
       await page.waitForFunction(() => "runByName" in globalThis);
       for (const { name } of scenarios) {
@@ -191,17 +211,17 @@ export const chromium: Column = {
       }
       return browser.version();
     } catch (error) {
-      throw new Error([String(error), ...complaints.slice(-10)].join("\n"));
+      throw new Error([String(error), ...errorLines.slice(-10)].join("\n"));
     } finally {
-      signal.removeEventListener("abort", end);
+      signal.removeEventListener("abort", closeBrowser);
       await browser.close();
     }
   },
 };
 
-export const workerd: Column = {
+export const workerd: Runtime = {
   name: "workerd",
-  lacks: withoutTcp("Workers reach Redis over HTTP"),
+  unsupportedScenarios: withoutTcp("Workers reach Redis over HTTP"),
   missing: () => undefined,
   async run({ app, setting, report, signal }) {
     const worker = await startWorkerd({

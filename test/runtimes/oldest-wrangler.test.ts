@@ -3,7 +3,12 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import type { RunningWorker } from "../support/workerd.ts";
-import { bundleWorker, OLDEST_DATE, OLDEST_WRANGLER, startOldestWorkerd } from "./oldest-wrangler.ts";
+import {
+  bundleWorker,
+  OLDEST_COMPATIBILITY_DATE,
+  OLDEST_WRANGLER,
+  startOldestWorkerd,
+} from "./oldest-wrangler.ts";
 
 const TOKEN = "oldest-token";
 /** Selects the original behavior of every compatibility flag, like a Worker that was uploaded without a date. */
@@ -19,7 +24,7 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => gateway.close());
 
-describe.each([EARLIEST_DATE, OLDEST_DATE, LATEST_DATE])(
+describe.each([EARLIEST_DATE, OLDEST_COMPATIBILITY_DATE, LATEST_DATE])(
   "the oldest supported wrangler with compatibility date %s",
   { timeout: 60_000 },
   (date) => {
@@ -46,7 +51,7 @@ describe.each([EARLIEST_DATE, OLDEST_DATE, LATEST_DATE])(
 
     it("lockedResponse works, or names the required compatibility flag if the date is too old", async () => {
       const needsFlag = { error: expect.stringContaining("streams_enable_constructors compatibility flag") };
-      expect(await call("lockedResponse")).toEqual(date < OLDEST_DATE ? needsFlag : "body");
+      expect(await call("lockedResponse")).toEqual(date < OLDEST_COMPATIBILITY_DATE ? needsFlag : "body");
     });
 
     it("durableObjectStore fails with an error that says to upgrade wrangler", async () => {
@@ -63,5 +68,5 @@ it("the Cloudflare Workers guide states the oldest tested wrangler version and c
     "utf8",
   );
   expect(page).toContain(`wrangler ${OLDEST_WRANGLER}`);
-  expect(page).toContain(OLDEST_DATE);
+  expect(page).toContain(OLDEST_COMPATIBILITY_DATE);
 });

@@ -13,10 +13,10 @@ import type { RunningWorker } from "../support/workerd.ts";
 // stopped from checking for updates.
 
 export const OLDEST_WRANGLER = "3.66";
-export const OLDEST_DATE = "2022-11-30";
+export const OLDEST_COMPATIBILITY_DATE = "2022-11-30";
 
 const require = createRequire(import.meta.url);
-const WORKERD: string = require("workerd-oldest").default;
+const WORKERD_PATH: string = require("workerd-oldest").default;
 
 /** Bundles a Worker with wrangler's settings. */
 export async function bundleWorker(path: string): Promise<string> {
@@ -41,7 +41,7 @@ export async function startOldestWorkerd(
   const folder = await mkdtemp(join(tmpdir(), "holdfast-oldest-"));
   await writeFile(join(folder, "worker.js"), code);
   await writeFile(join(folder, "config.capnp"), configOf(compatibilityDate, env));
-  const child = spawn(WORKERD, ["serve", join(folder, "config.capnp"), "--control-fd=3"], {
+  const child = spawn(WORKERD_PATH, ["serve", join(folder, "config.capnp"), "--control-fd=3"], {
     stdio: ["ignore", "ignore", "inherit", "pipe"],
   });
   const closed = once(child, "close");

@@ -7,26 +7,35 @@ import { startWorker } from "../support/worker.ts";
 import { buildApp } from "./app.ts";
 import {
   bun,
-  type Column,
   chromium,
+  currentNode,
   deno,
   edgeVm,
   npmNode,
-  ownNode,
-  type Stage,
+  type RunContext,
+  type Runtime,
   servePage,
   withoutTcp,
   workerd,
 } from "./matrix.ts";
 import { scenarios } from "./scenarios/index.ts";
-import type { Report, Setting } from "./scenarios/scenario.ts";
+import type { Report, ScenarioConfig } from "./scenarios/scenario.ts";
 import { tcpScenarios } from "./scenarios/tcp.ts";
 
 // `npm test -- runtimes` runs the built packages in all runtimes.
 
 const TOKEN = "runtimes-token";
 const API_KEY = "runtimes-api-key";
-const COLUMNS: readonly Column[] = [npmNode(20), npmNode(22), ownNode, workerd, deno, bun, chromium, edgeVm];
+const COLUMNS: readonly Runtime[] = [
+  npmNode(20),
+  npmNode(22),
+  currentNode,
+  workerd,
+  deno,
+  bun,
+  chromium,
+  edgeVm,
+];
 const ROWS = [...scenarios, ...tcpScenarios].map(({ name }) => name);
 const LIMIT_MS = 90_000;
 /** Scenarios mostly wait, but running more runtimes concurrently would only slow them down. */
@@ -34,8 +43,8 @@ const lanes: Promise<unknown>[] = Array.from({ length: 4 }, () => Promise.resolv
 const noTcp = redisServerPath() || isCi() ? {} : withoutTcp("redis-server is not installed here");
 
 const stack = new AsyncDisposableStack();
-let stage: Pick<Stage, "app" | "pageUrl">;
-let setting: Omit<Setting, "namespace">;
+let stage: Pick<RunContext, "app" | "pageUrl">;
+let setting: Omit<ScenarioConfig, "namespace">;
 beforeAll(async () => {
   const app = stack.use(await buildApp());
   const gateway = await startGateway({ port: 0, tokens: TOKEN });
@@ -58,7 +67,7 @@ beforeAll(async () => {
 afterAll(() => stack.disposeAsync());
 
 /** A real redis-server for the TCP adapters. */
-async function startRedis(): Promise<Setting["redis"]> {
+async function startRedis(): Promise<ScenarioConfig["redis"]> {
   const server = stack.use(await startRedisServer());
   const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl: server.url });
   stack.defer(() => gateway.close());
@@ -72,7 +81,7 @@ const here = COLUMNS.filter(({ name, missing }) => {
   return reason === undefined || isCi();
 });
 
-describe.concurrent.each(here)("$name", ({ name, lacks, run }) => {
+describe.concurrent.each(here)("$name", ({ name, unsupportedScenarios: lacks, run }) => {
   const reports = new Map<string, Report>();
   let problem: unknown;
   const unsupported = { ...noTcp, ...lacks };

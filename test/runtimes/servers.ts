@@ -13,13 +13,13 @@ import { bunFile, denoFile } from "./matrix.ts";
 /** Serves the Hono app that's the default export of `app`, and returns the server's URL. */
 type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;
 
-const HOST = fileURLToPath(new URL("../http/hono-server.ts", import.meta.url));
+const HOST_SCRIPT = fileURLToPath(new URL("../http/hono-server.ts", import.meta.url));
 
-function inProcess(file: string, ...args: string[]): StartServer {
+function inChildProcess(file: string, ...args: string[]): StartServer {
   return async (stack, app) => {
     const folder = mkdtempSync(join(tmpdir(), "holdfast-server-"));
     stack.defer(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, "host.mjs"), await bundleApp(HOST, "node"));
+    writeFileSync(join(folder, "host.mjs"), await bundleApp(HOST_SCRIPT, "node"));
     writeFileSync(join(folder, "app.mjs"), await bundleApp(fileURLToPath(app), "node"));
     writeFileSync(
       join(folder, "server.mjs"),
@@ -37,7 +37,7 @@ function inProcess(file: string, ...args: string[]): StartServer {
 }
 
 export const onNode = (inspectorPort: number): StartServer =>
-  inProcess(process.execPath, `--inspect=127.0.0.1:${inspectorPort}`, "--inspect-publish-uid=http");
+  inChildProcess(process.execPath, `--inspect=127.0.0.1:${inspectorPort}`, "--inspect-publish-uid=http");
 
 export const inWorkerd =
   (inspectorPort?: number): StartServer =>
@@ -54,8 +54,8 @@ export const inWorkerd =
   };
 
 export const SERVERS: Readonly<Record<string, StartServer>> = {
-  "@hono/node-server": inProcess(process.execPath),
-  Bun: inProcess(bunFile, "run"),
-  Deno: inProcess(denoFile, "run", "--no-prompt", "--allow-net=127.0.0.1"),
+  "@hono/node-server": inChildProcess(process.execPath),
+  Bun: inChildProcess(bunFile, "run"),
+  Deno: inChildProcess(denoFile, "run", "--no-prompt", "--allow-net=127.0.0.1"),
   workerd: inWorkerd(),
 };

@@ -3,7 +3,12 @@ import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import type { AcksOptions } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { expectProblem, OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
+import {
+  expectProblem,
+  OPERATOR_KEY,
+  send,
+  testService,
+} from "../../packages/service/server/test-service.ts";
 
 // Tests the lock service on a database with no replicas, so writes are never acknowledged.
 
@@ -16,7 +21,7 @@ function serviceWith(acks?: AcksOptions) {
   const client = () =>
     createClient({
       url: "http://locks.example",
-      token: OPERATOR,
+      token: OPERATOR_KEY,
       fetch: async (input, init) => {
         paths.push(new URL(String(input)).pathname);
         return app.request(String(input), init);

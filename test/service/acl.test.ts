@@ -6,8 +6,8 @@ import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { complete, OPERATOR } from "../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
+import { OPERATOR_KEY, sendAndWait } from "../../packages/service/server/test-service.ts";
+import { clearBeforeRetry } from "../support/clear-before-retry.ts";
 
 // Tests a token with exactly the permissions in docs/guides/service/README.md. On the real engine, the gateway uses a
 // matching ACL user.
@@ -30,7 +30,7 @@ beforeAll(async () => {
   gateway = await startGateway({ port: 0 });
 });
 afterAll(() => gateway?.close());
-clearBeforeSecondTry(() => gateway);
+clearBeforeRetry(() => gateway);
 afterEach(() => restrict("allkeys", "allchannels", "+@all"));
 
 const restrict = (...rules: string[]) => gateway.command("ACL", "SETUSER", "default", ...rules, ...OWN);
@@ -41,20 +41,20 @@ async function everything(): Promise<string[]> {
   const troubles: string[] = [];
   const app: Hono = lockService({
     redis,
-    operatorKey: OPERATOR,
+    operatorKey: OPERATOR_KEY,
     onEvent: (event) => void (event.type === "trouble" && troubles.push(`trouble ${event.during}`)),
   });
   const statuses: string[] = [];
-  let token = OPERATOR;
+  let token = OPERATOR_KEY;
   const ask = async (method: string, path: string, body?: object) => {
-    const { status, json, text } = await complete(app, method, path, { token, body });
+    const { status, json, text } = await sendAndWait(app, method, path, { token, body });
     if (status >= 300) statuses.push(`${method} ${path}: ${status} ${text}`);
     return json;
   };
   const rateLimit = { requests: 1000, windowMs: 60_000 };
   const rights = { scopes: ["locks:acquire", "locks:read", "locks:admin"], rateLimit };
   const made = await ask("POST", "/v1/keys", { label: "acl", tenant: "acme", ...rights });
-  for (const key of [OPERATOR, made.key]) {
+  for (const key of [OPERATOR_KEY, made.key]) {
     token = key;
     const { lease } = await ask("POST", "/v1/locks/a/acquire", { waitMs: 0 });
     const waiting = ask("POST", "/v1/locks/a/acquire", { waitMs: 5000 });
@@ -91,7 +91,7 @@ async function everything(): Promise<string[]> {
     await ask("GET", "/metrics");
     await ask("GET", "/healthz");
   }
-  token = OPERATOR;
+  token = OPERATOR_KEY;
   await ask("DELETE", `/v1/keys/${made.id}`);
   return [...statuses, ...troubles];
 }

@@ -4,8 +4,8 @@ import type { Hono } from "hono";
 import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/server/index.ts";
-import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
+import { OPERATOR_KEY, send, testService } from "../../packages/service/server/test-service.ts";
+import { clearBeforeRetry } from "../support/clear-before-retry.ts";
 
 // Sends random requests to every API route. Each response must match the OpenAPI spec.
 
@@ -23,7 +23,7 @@ beforeAll(async () => {
   operations = operationsOf(document);
   ajv.addSchema(document as object, "api");
 });
-clearBeforeSecondTry(() => service.gateway);
+clearBeforeRetry(() => service.gateway);
 
 const validators = new Map<object, ValidateFunction>();
 
@@ -50,7 +50,7 @@ function checkResponse(operation: Operation, drawn: Drawn, response: Response, t
     const schema = described.content[type]?.schema;
     if (schema && type.endsWith("json")) expect(faults(schema, JSON.parse(text)), text).toBe("");
   } else expect(text).toBe("");
-  for (const secret of [OPERATOR, "local-token"])
+  for (const secret of [OPERATOR_KEY, "local-token"])
     expect(text + JSON.stringify([...response.headers])).not.toContain(secret);
   expect(response.headers.get("cache-control")).toBe("no-store");
   expect(response.headers.get("x-content-type-options")).toBe("nosniff");
@@ -181,7 +181,7 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
   await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3 } });
   for (const operation of operations)
     await fc.assert(
-      fc.asyncProperty(drawRequest(document, operation, OPERATOR), async (drawn) => {
+      fc.asyncProperty(drawRequest(document, operation, OPERATOR_KEY), async (drawn) => {
         const { path, value: _, ...init } = drawn;
         const response = await app.request(`http://locks.example${path}`, init);
         const isStream = response.headers.get("content-type")?.startsWith("text/event-stream");

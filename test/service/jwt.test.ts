@@ -2,14 +2,14 @@ import { exportJWK, generateKeyPair, type JWK, type JWTPayload, SignJWT } from "
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import type { JwtIssuer } from "../../packages/service/server/options/jwt.ts";
 import {
-  type Ask,
-  type Caller,
-  callerOf,
   expectProblem,
-  INVALID_TOKEN,
+  INVALID_TOKEN_CHALLENGE,
+  type RecordingClient,
+  recordingClient,
+  type TestRequest,
   testService,
 } from "../../packages/service/server/test-service.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 
 const SECRET = "a secret that is thirty-two bytes or longer";
 const ISSUER = "https://login.example/";
@@ -26,7 +26,7 @@ const CLAIMS: JWTPayload = {
 const keyServer = { url: "", keys: [] as JWK[], status: 200, requests: 0 };
 
 const service = testService();
-let serving: Serving;
+let serving: RunningServer;
 beforeAll(async () => {
   serving = await serve((_, response) => {
     keyServer.requests++;
@@ -42,8 +42,8 @@ afterEach(() => {
 });
 afterAll(() => serving.stop());
 
-const callerWith = (...jwt: Partial<JwtIssuer>[]): Caller =>
-  callerOf({
+const callerWith = (...jwt: Partial<JwtIssuer>[]): RecordingClient =>
+  recordingClient({
     ...service.options(),
     jwt: jwt.map(
       (more) =>
@@ -69,7 +69,7 @@ async function pair(alg: "ES256" | "RS256", kid: string) {
   return { privateKey, jwk: { ...(await exportJWK(publicKey)), kid, use: "sig", alg } };
 }
 
-const me = (caller: Caller, token: string, more: Ask = {}) =>
+const me = (caller: RecordingClient, token: string, more: TestRequest = {}) =>
   caller.call("GET", "/v1/me", { ...more, token });
 
 describe("JWTs signed with a shared secret", () => {
@@ -100,7 +100,7 @@ describe("JWTs signed with a shared secret", () => {
       422,
       "invalid-argument",
     );
-    caller.expectUntold(token, token.slice(token.lastIndexOf(".")), SECRET);
+    caller.expectNoLeaks(token, token.slice(token.lastIndexOf(".")), SECRET);
   });
 
   test("the sub claim is escaped in prefixes so that it can't match another user's prefix", async () => {
@@ -160,8 +160,8 @@ describe("JWTs signed with a shared secret", () => {
     const caller = callerWith(shared);
     const token = await signed(claims);
     const answer = await me(caller, token);
-    expectProblem(answer, 401, "unauthorized", INVALID_TOKEN);
-    caller.expectUntold(token);
+    expectProblem(answer, 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
+    caller.expectNoLeaks(token);
   });
 
   test("an expired token is rejected even if it was accepted before", async () => {
@@ -169,7 +169,7 @@ describe("JWTs signed with a shared secret", () => {
     const token = await signed({ exp: now() + 1 });
     expect((await me(caller, token)).status).toBe(200);
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 1001 });
-    expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN);
+    expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   });
 
   test("a tampered token is rejected with 401", async () => {
@@ -186,7 +186,7 @@ describe("JWTs signed with a shared secret", () => {
       `${header}.e30.${signature}`,
       `${header}.%00.${signature}`,
     ])
-      expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN);
+      expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   });
 });
 
@@ -233,7 +233,7 @@ describe("JWTs verified with public keys", () => {
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 31_000 });
     expect((await me(caller, await withSecond())).status).toBe(200);
     expect(keyServer.requests).toBe(2);
-    expectProblem(await me(caller, await withFirst()), 401, "unauthorized", INVALID_TOKEN);
+    expectProblem(await me(caller, await withFirst()), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   });
 
   test("the service returns 503 if it can't fetch the keys, and waits 5 seconds before fetching again", async () => {
@@ -286,14 +286,20 @@ describe("JWTs verified with public keys", () => {
       unsigned({ alg: "RS256", kid: "k", crit: ["b64"], b64: false }),
       unsigned({ alg: "RS256", kid: "k", crit: ["unheard-of"], "unheard-of": 1 }),
     ];
-    for (const token of forged) expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN);
+    for (const token of forged)
+      expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
     expect(keyServer.requests).toBe(1);
 
     // With a shared secret, tokens signed by a key pair are rejected.
     const withSecret = callerWith(shared);
     expectProblem(await me(withSecret, await signed({}, { alg: "HS384" })), 401, "unauthorized");
-    expectProblem(await me(withSecret, accepted), 401, "unauthorized", INVALID_TOKEN);
-    expectProblem(await me(withSecret, unsigned({ alg: "none" })), 401, "unauthorized", INVALID_TOKEN);
+    expectProblem(await me(withSecret, accepted), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
+    expectProblem(
+      await me(withSecret, unsigned({ alg: "none" })),
+      401,
+      "unauthorized",
+      INVALID_TOKEN_CHALLENGE,
+    );
   });
 
   test("a token without a kid is checked against all of the issuer's keys", async () => {

@@ -4,16 +4,16 @@ import { getRequestListener } from "@hono/node-server";
 import type { Hono } from "hono";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/server/index.ts";
-import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { OPERATOR_KEY, send, testService } from "../../packages/service/server/test-service.ts";
+import { type RunningServer, serve } from "../support/serve.ts";
 
 // Tests the operator scripts: `scripts/keys.ts` (which runs `holdfast keys`) and `scripts/smoke.ts`.
 
 const service = testService();
 let app: Hono;
-let server: Serving;
+let server: RunningServer;
 /** A server that drops every connection. */
-let broken: Serving;
+let broken: RunningServer;
 beforeAll(async () => {
   app = lockService(service.options());
   server = await serve(getRequestListener(app.fetch));
@@ -34,7 +34,7 @@ function run(script: string, args: readonly string[], env: Record<string, string
   });
 }
 const keys = (args: string[], env = {}) =>
-  run("keys", args, { HOLDFAST_URL: server.url, HOLDFAST_API_KEY: OPERATOR, ...env });
+  run("keys", args, { HOLDFAST_URL: server.url, HOLDFAST_API_KEY: OPERATOR_KEY, ...env });
 
 test("scripts/keys.ts creates an API key, lists it without its secret, and revokes it", async () => {
   const scope = ["--scope", "locks:acquire", "--scope", "locks:read"];
@@ -89,12 +89,12 @@ test("scripts/keys.ts exits with code 1 and explains the error without printing 
 test("scripts/smoke.ts passes against a working service and leaves no lock held", async () => {
   const { code, stdout, stderr } = await run("smoke", [], {
     HOLDFAST_URL: `${server.url}/`,
-    HOLDFAST_API_KEY: OPERATOR,
+    HOLDFAST_API_KEY: OPERATOR_KEY,
   });
   expect(stdout + stderr).not.toMatch(/FAILED|skipped/);
   expect(stdout + stderr).toContain("The service works.");
   expect(code).toBe(0);
-  expect(stdout + stderr).not.toContain(OPERATOR);
+  expect(stdout + stderr).not.toContain(OPERATOR_KEY);
   const { locks } = (await send(app, "GET", "/v1/locks")).json as { locks: { used: number }[] };
   expect(locks.filter(({ used }) => used > 0)).toEqual([]);
 });
@@ -106,7 +106,7 @@ test("scripts/smoke.ts exits with code 1 for a wrong key or unreachable service,
   });
   expect(wrong.code).toBe(1);
   expect(wrong.stdout + wrong.stderr).toMatch(/FAILED +the key can acquire locks .* HTTP 401 instead of 200/);
-  const nobody = { HOLDFAST_URL: broken.url, HOLDFAST_API_KEY: OPERATOR };
+  const nobody = { HOLDFAST_URL: broken.url, HOLDFAST_API_KEY: OPERATOR_KEY };
   expect((await run("smoke", [], nobody)).code).toBe(1);
   expect((await run("smoke", [], {})).code).toBe(2);
 });

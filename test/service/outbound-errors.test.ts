@@ -1,10 +1,10 @@
 import { generateKeyPair, SignJWT } from "jose";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
-import { checkAll } from "../../packages/service/server/alerts/check.ts";
+import { checkAlerts } from "../../packages/service/server/alerts/check.ts";
 import { lockService } from "../../packages/service/server/app/lock-service.ts";
 import type { ServiceEvent } from "../../packages/service/server/options/events.ts";
-import { callerOf, lockApp, testService } from "../../packages/service/server/test-service.ts";
+import { lockApp, recordingClient, testService } from "../../packages/service/server/test-service.ts";
 
 // What the service reports when its own requests fail.
 
@@ -45,7 +45,7 @@ describe.each([
   test("returns 503 with the cause but not the URL for a JWKS fetch, including during the refetch cooldown", async () => {
     mockPeer(respond);
     const issuer = { issuer: "login", audience: "locks", algorithms: ["ES256" as const], prefixes: [""] };
-    const caller = callerOf({ ...service.options(), jwt: [{ ...issuer, jwksUrl: PEER }] });
+    const caller = recordingClient({ ...service.options(), jwt: [{ ...issuer, jwksUrl: PEER }] });
     const { privateKey } = await generateKeyPair("ES256");
     const token = await new SignJWT({ iss: "login" }).setProtectedHeader({ alg: "ES256" }).sign(privateKey);
     const { status, json } = await caller.call("GET", "/v1/me", { token });
@@ -53,7 +53,7 @@ describe.each([
     const fetch: typeof globalThis.fetch = async (url, init) => caller.app.request(String(url), init);
     const client = createClient({ url: "https://locks.example", token, fetch, retry: { retries: 0 } });
     await expect(client.inspect("invoice")).rejects.toThrow(shown);
-    caller.expectUntold(HOST, PATH, token);
+    caller.expectNoLeaks(HOST, PATH, token);
   });
 
   test("reports the cause but not the URL for a webhook", async () => {
@@ -64,7 +64,7 @@ describe.each([
 
   test("returns 503 with the cause but not the URL or token for a database request", async () => {
     mockPeer(respond);
-    const caller = callerOf({
+    const caller = recordingClient({
       ...service.options(),
       redis: { url: PEER, token: "the-databases-credential" },
     });
@@ -72,7 +72,7 @@ describe.each([
       token: service.options().operatorKey ?? "",
     });
     expect([status, json.detail]).toEqual([503, expect.stringMatching(shown)]);
-    caller.expectUntold(HOST, PATH, "the-databases-credential");
+    caller.expectNoLeaks(HOST, PATH, "the-databases-credential");
   });
 });
 
@@ -117,7 +117,7 @@ async function webhookTrouble(respond: () => Promise<Response>): Promise<string>
   const { context, record } = lockApp({ ...service.options(), onEvent });
   await record([{ type: "lost", name: "a", attempt: "a" }]);
   mockPeer(respond);
-  await checkAll(
+  await checkAlerts(
     context,
     { webhooks: [{ url: PEER, kind: "slack" }], dashboardUrl: "https://locks.example" },
     true,

@@ -3,8 +3,14 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
-import { newLock, OPERATOR, SOON, send, waitingFor } from "../../packages/service/server/test-service.ts";
-import { onNodes } from "../core/quorum/support/nodes.ts";
+import {
+  createExecutionContext,
+  newLock,
+  OPERATOR_KEY,
+  send,
+  WAIT_OPTIONS,
+} from "../../packages/service/server/test-service.ts";
+import { describeQuorum } from "../core/quorum/support/nodes.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 // Tests the lock service with locks on three nodes and everything else in a separate database.
@@ -12,7 +18,7 @@ import { TOKEN } from "../support/fixture.ts";
 const MAX_TTL_MS = 60_000;
 const always = { times: Number.POSITIVE_INFINITY };
 
-onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
+describeQuorum("the lock service on a quorum", 3, ({ nodes, name }) => {
   let database: Gateway;
   let options: LockServiceOptions;
   let app: Hono;
@@ -26,7 +32,7 @@ onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
         ...(i === 0 && { label: "paris" }),
       })),
       quorum: { maxTtlMs: MAX_TTL_MS, nodeTimeoutMs: 2000 },
-      operatorKey: OPERATOR,
+      operatorKey: OPERATOR_KEY,
     };
     app = lockService(options);
   });
@@ -38,7 +44,7 @@ onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
   /** Background work after the responses. */
   const left: Promise<unknown>[] = [];
   const call = (method: string, path: string, body?: object, headers = {}) =>
-    send(app, method, path, { body, headers }, waitingFor(left));
+    send(app, method, path, { body, headers }, createExecutionContext(left));
   const post = (path: string, body: object) => call("POST", path, body);
 
   it("acquires several locks in one request, and grants one to a waiting request after their release", async () => {
@@ -127,7 +133,7 @@ onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
     const answers: number[] = [];
     await using client = createClient({
       url: "http://locks.example",
-      token: OPERATOR,
+      token: OPERATOR_KEY,
       fetch: async (input, init) => {
         const answer = await app.request(input as string, init);
         answers.push(answer.status);
@@ -137,7 +143,7 @@ onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
     const waiting = client.acquire(lock, { waitMs: 10_000 });
     await vi.waitFor(
       () => expect(answers.filter((status) => status === 409).length).toBeGreaterThan(1),
-      SOON,
+      WAIT_OPTIONS,
     );
     expect((await client.inspect(lock)).nodes).toMatchObject([
       { node: "paris", state: "voting", holder: expect.stringMatching(/^[0-9a-f]{40}$/) },
@@ -211,7 +217,7 @@ onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
           false,
           false,
         ]),
-      SOON,
+      WAIT_OPTIONS,
     );
 
     const metrics = (await call("GET", "/metrics")).text;

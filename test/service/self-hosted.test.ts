@@ -7,13 +7,13 @@ import { RedisClient } from "../../packages/service/server/instance/client.ts";
 import type { Service } from "../../packages/service/server/instance/service.ts";
 import {
   AS_OPERATOR,
-  complete,
+  createReaderHeaders,
   expectProblem,
   lockApp,
-  OPERATOR,
-  readerOf,
-  SOON,
+  OPERATOR_KEY,
   send,
+  sendAndWait,
+  WAIT_OPTIONS,
 } from "../../packages/service/server/test-service.ts";
 import { serve } from "../support/serve.ts";
 import { testSrh } from "../support/srh.ts";
@@ -29,7 +29,7 @@ function startService(url = srh().url) {
   const service = lockApp({
     redis: { url, token: srh().token },
     namespace: crypto.randomUUID(),
-    operatorKey: OPERATOR,
+    operatorKey: OPERATOR_KEY,
     onEvent: (event) => void (event.type === "trouble" && trouble.push(event)),
   });
   return { service, app: service.app, trouble };
@@ -69,7 +69,7 @@ test("a waiting client gets the lock by polling, and the service emits no troubl
   const statuses: number[] = [];
   await using client = createClient({
     url: "http://locks.example",
-    token: OPERATOR,
+    token: OPERATOR_KEY,
     async fetch(input, init) {
       const response = await app.request(String(input), init);
       if (String(input).endsWith("/v1/wake-ups")) statuses.push(response.status);
@@ -78,7 +78,7 @@ test("a waiting client gets the lock by polling, and the service emits no troubl
   });
   const { owner, fence } = await service.acquire("a", {});
   const waiting = client.acquire("a", { waitMs: 20_000 });
-  await vi.waitFor(() => expect(statuses).toEqual([422]), SOON);
+  await vi.waitFor(() => expect(statuses).toEqual([422]), WAIT_OPTIONS);
   await service.call("POST", "/v1/locks/a/release", { owner });
   expect((await waiting).fence).toBeGreaterThan(fence);
   expect(trouble).toEqual([]);
@@ -114,7 +114,7 @@ test.each([
 
 test("the service ends event streams and returns 503, not an authentication error, while Redis is down", async () => {
   const { service, app, trouble } = startService();
-  const headers = await readerOf(service, "a");
+  const headers = await createReaderHeaders(service, "a");
   using follower = await follow(app);
   srh().isRedisDown = true;
   await follower.ended;
@@ -125,7 +125,7 @@ test("the service ends event streams and returns 503, not an authentication erro
 
 test("the service sends only one PING for five consecutive requests while Redis is down", async () => {
   const { service, app } = startService();
-  const headers = await readerOf(service, "a");
+  const headers = await createReaderHeaders(service, "a");
   srh().isRedisDown = true;
   for (let i = 0; i < 5; i++)
     expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
@@ -134,7 +134,7 @@ test("the service sends only one PING for five consecutive requests while Redis 
 
 test("the service returns 503 instead of rejecting an API key if the key lookup's reply is QUEUED", async () => {
   const { service, app } = startService();
-  const headers = await readerOf(service, "a");
+  const headers = await createReaderHeaders(service, "a");
   srh().collideNext(([name]) => name?.toUpperCase() === "HGET");
   expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
   expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
@@ -150,11 +150,11 @@ test.each(["EXEC", "DISCARD"] as const)(
   async (ending) => {
     const { app } = startService();
     srh().collideNext((command) => command.some((part) => part.includes("sha256")), ending);
-    const { status, json } = await complete(app, "POST", "/v1/keys", NEW_KEY);
+    const { status, json } = await sendAndWait(app, "POST", "/v1/keys", NEW_KEY);
     expect(status).toBe(201);
     const headers = { authorization: `Bearer ${json.key}` };
     expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
-    expect((await complete(app, "GET", "/v1/keys")).json.keys).toMatchObject([{ id: json.id }]);
+    expect((await sendAndWait(app, "GET", "/v1/keys")).json.keys).toMatchObject([{ id: json.id }]);
   },
 );
 
@@ -166,10 +166,10 @@ test.each([
   "an API key is revoked even if %s lands in another client's transaction that ends in %s",
   async (name, ending) => {
     const { app } = startService();
-    const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
+    const { id } = (await sendAndWait(app, "POST", "/v1/keys", NEW_KEY)).json;
     srh().collideNext(isCommand(name), ending);
-    expect((await complete(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
-    expect((await complete(app, "GET", "/v1/keys")).json.keys).toEqual([]);
+    expect((await sendAndWait(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
+    expect((await sendAndWait(app, "GET", "/v1/keys")).json.keys).toEqual([]);
   },
 );
 
@@ -178,8 +178,8 @@ test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
   async (name) => {
     const { app, trouble } = startService();
     srh().collideNext(isCommand(name));
-    await complete(app, "POST", "/v1/locks/a/acquire", { body: { waitMs: 0 } });
-    expect((await complete(app, "GET", "/v1/history")).json.events).toHaveLength(1);
+    await sendAndWait(app, "POST", "/v1/locks/a/acquire", { body: { waitMs: 0 } });
+    expect((await sendAndWait(app, "GET", "/v1/history")).json.events).toHaveLength(1);
     expect(trouble).toEqual([]);
   },
 );
@@ -197,13 +197,13 @@ test("a batched GET or SET NX whose reply is QUEUED fails without affecting the 
 
 test("the service sends every Redis command argument as a string", async () => {
   const redis = { url: srh().url, token: srh().token };
-  const app: Hono = lockService({ redis, namespace: "strings", operatorKey: OPERATOR });
-  const post = async (path: string, body: object) => (await complete(app, "POST", path, { body })).json;
+  const app: Hono = lockService({ redis, namespace: "strings", operatorKey: OPERATOR_KEY });
+  const post = async (path: string, body: object) => (await sendAndWait(app, "POST", path, { body })).json;
   await post("/v1/keys", { label: "reader", scopes: ["locks:read"] });
   const { lease } = await post("/v1/locks/a/acquire", { waitMs: 0 });
   await post("/v1/locks/a/release", { owner: lease.owner });
   for (const path of ["locks", "history", "overview", "jobs", "audit"])
-    expect((await complete(app, "GET", `/v1/${path}`)).status, path).toBe(200);
+    expect((await sendAndWait(app, "GET", `/v1/${path}`)).status, path).toBe(200);
   const { received } = srh();
   expect(received.map(([name]) => String(name).toUpperCase())).toContain("PEXPIRE");
   expect(received.filter((command) => command.some((part) => typeof part !== "string"))).toEqual([]);

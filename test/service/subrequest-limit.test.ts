@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startServer } from "../../packages/cli/serve/server.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { OPERATOR, testService } from "../../packages/service/server/test-service.ts";
+import { OPERATOR_KEY, testService } from "../../packages/service/server/test-service.ts";
 import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 
@@ -55,7 +55,7 @@ describe.each([
       const variables = {
         UPSTASH_REDIS_REST_URL: service.gateway.url,
         UPSTASH_REDIS_REST_TOKEN: "local-token",
-        HOLDFAST_API_KEY: OPERATOR,
+        HOLDFAST_API_KEY: OPERATOR_KEY,
         HOLDFAST_NAMESPACE: namespace,
         HOLDFAST_LOGS: "off",
         HOLDFAST_ALERTS: JSON.stringify({
@@ -76,7 +76,7 @@ describe.each([
     async function get(path: string): Promise<string> {
       const count = async () => (await service.gateway.meter.read()).requests + messages;
       const before = await count();
-      const answer = await fetch(url + path, { headers: { authorization: `Bearer ${OPERATOR}` } });
+      const answer = await fetch(url + path, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } });
       const text = await answer.text();
       expect(answer.status, text).toBe(200);
       // We can't observe when background work finishes, so wait for the count to settle.

@@ -1,4 +1,4 @@
 import { aroundEach } from "vitest";
-import { runTry } from "./attempts.ts";
+import { runAttempt } from "./attempts.ts";
 
-aroundEach((runTest, { task }) => runTry(task.name, runTest, () => task.result?.state === "fail"));
+aroundEach((runTest, { task }) => runAttempt(task.name, runTest, () => task.result?.state === "fail"));

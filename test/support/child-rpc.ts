@@ -3,10 +3,10 @@ import { once } from "node:events";
 
 /** The functions a child process exposes. Arguments and results are serialized as JSON. */
 // biome-ignore lint/suspicious/noExplicitAny: each process defines its own functions
-type Calls<C> = { [K in keyof C]: (...args: any[]) => unknown };
+type RpcMethods<C> = { [K in keyof C]: (...args: any[]) => unknown };
 
 /** A child process that handles remote calls and exits if its parent dies. */
-export interface Remote<C extends Calls<C>> extends AsyncDisposable {
+export interface RemoteProcess<C extends RpcMethods<C>> extends AsyncDisposable {
   readonly pid: number;
   /** @throws Error if the remote function throws (with the same message) or the process has exited. */
   call<K extends keyof C>(name: K, ...args: Parameters<C[K]>): Promise<Awaited<ReturnType<C[K]>>>;
@@ -22,33 +22,33 @@ const STOP_TIMEOUT_MS = 5000;
  * Starts a child process.
  *
  * @param file - A module that calls {@link serve}.
- * @param what - The process's name in error messages.
+ * @param label - The process's name in error messages.
  */
-export async function startRemote<C extends Calls<C>>(
+export async function startRemoteProcess<C extends RpcMethods<C>>(
   file: URL,
-  what: string,
+  label: string,
   { args = [], cwd }: { args?: readonly string[]; cwd?: string } = {},
-): Promise<Remote<C>> {
+): Promise<RemoteProcess<C>> {
   // Memory measurements force garbage collection first, which requires `--expose-gc`.
   const execArgv = ["--expose-gc", "--disable-warning=ExperimentalWarning"];
   const child = fork(file, args, { execArgv, ...(cwd !== undefined && { cwd }) });
-  const ended = once(child, "exit");
-  const open = new Map<number, PromiseWithResolvers<unknown>>();
-  let stopping = false;
+  const exited = once(child, "exit");
+  const pendingCalls = new Map<number, PromiseWithResolvers<unknown>>();
+  let isStopping = false;
   let lastId = 0;
 
-  const failure = ended.then(([code, signal]) => {
-    const error = new Error(`${what} has ended (${signal ?? `exit code ${code}`})`);
-    for (const { reject } of open.values()) reject(error);
-    open.clear();
-    return stopping ? new Promise<never>(() => {}) : Promise.reject(error);
+  const failure = exited.then(([code, signal]) => {
+    const error = new Error(`${label} has ended (${signal ?? `exit code ${code}`})`);
+    for (const { reject } of pendingCalls.values()) reject(error);
+    pendingCalls.clear();
+    return isStopping ? new Promise<never>(() => {}) : Promise.reject(error);
   });
   failure.catch(() => {});
   await Promise.race([once(child, "message"), failure]);
   child.on("message", ({ id, result, error }: { id: number; result?: unknown; error?: string }) => {
-    if (error === undefined) open.get(id)?.resolve(result);
-    else open.get(id)?.reject(new Error(`${what}: ${error}`));
-    open.delete(id);
+    if (error === undefined) pendingCalls.get(id)?.resolve(result);
+    else pendingCalls.get(id)?.reject(new Error(`${label}: ${error}`));
+    pendingCalls.delete(id);
   });
 
   return {
@@ -56,29 +56,29 @@ export async function startRemote<C extends Calls<C>>(
     failure,
     kill: (signal) => void child.kill(signal),
     call(name, ...args) {
-      if (!child.connected) return Promise.reject(new Error(`${what} has ended`));
+      if (!child.connected) return Promise.reject(new Error(`${label} has ended`));
       const id = ++lastId;
-      const answer = Promise.withResolvers<unknown>();
-      open.set(id, answer);
+      const deferred = Promise.withResolvers<unknown>();
+      pendingCalls.set(id, deferred);
       child.send({ id, name, args });
-      return answer.promise as never;
+      return deferred.promise as never;
     },
     async [Symbol.asyncDispose]() {
-      stopping = true;
-      await stop(child, ended);
+      isStopping = true;
+      await stop(child, exited);
     },
   };
 }
 
-async function stop(child: ChildProcess, ended: Promise<unknown>): Promise<void> {
+async function stop(child: ChildProcess, exited: Promise<unknown>): Promise<void> {
   const deadline = setTimeout(() => child.kill("SIGKILL"), STOP_TIMEOUT_MS);
   if (child.connected) child.disconnect();
-  await ended;
+  await exited;
   clearTimeout(deadline);
 }
 
 /** Handles calls in the child process until the parent disconnects or dies, then cleans up and exits. */
-export function serve<C extends Calls<C>>(calls: C, cleanUp: () => Promise<void>): void {
+export function serve<C extends RpcMethods<C>>(calls: C, cleanup: () => Promise<void>): void {
   process.on("message", async ({ id, name, args }: { id: number; name: keyof C; args: unknown[] }) => {
     try {
       process.send?.({ id, result: await calls[name](...args) });
@@ -90,7 +90,7 @@ export function serve<C extends Calls<C>>(calls: C, cleanUp: () => Promise<void>
   process.on("SIGINT", () => {});
   process.once("disconnect", () => {
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
-    void cleanUp().finally(() => process.exit());
+    void cleanup().finally(() => process.exit());
   });
   process.send?.({ ready: true });
 }

@@ -2,7 +2,7 @@ import { type Browser, chromium } from "playwright-core";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 
 /** Flags that let Chromium run as root in a container and prevent requests to its vendor. */
-export const FLAGS = [
+export const CHROMIUM_FLAGS = [
   "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",
@@ -23,5 +23,5 @@ export async function startChromium({ backForwardCache = false }: ChromiumOption
   if (executablePath === null) throw new Error("Chromium is not installed");
   // Playwright disables that cache with this flag.
   const ignoreDefaultArgs = backForwardCache ? ["--disable-back-forward-cache"] : [];
-  return chromium.launch({ executablePath, args: FLAGS, ignoreDefaultArgs });
+  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS, ignoreDefaultArgs });
 }

@@ -7,16 +7,16 @@ import { isRefusal, type Version } from "./mixed-versions.ts";
 export const CAPACITY = 6;
 
 /** A way to acquire the lock, and how much of `CAPACITY` it uses. */
-export interface Way {
+export interface AcquireStrategy {
   readonly weight: number;
-  take(locks: Locks, name: string): Promise<Lease | null>;
+  acquire(locks: Locks, name: string): Promise<Lease | null>;
 }
 
-export interface Contention {
+export interface ContentionOptions {
   /** Sorted, with the current version last. */
   readonly versions: readonly Version[];
   readonly name: string;
-  readonly ways: readonly Way[];
+  readonly strategies: readonly AcquireStrategy[];
   locksOf(version: Version): Locks;
 }
 
@@ -29,35 +29,40 @@ const [CLIENTS, ROUNDS] = [3, 5];
  *
  * @returns The number of leases each version acquired.
  */
-export async function contend({ versions, name, ways, locksOf }: Contention): Promise<number[]> {
-  let [held, greatest] = [0, 0];
-  const client = async (version: Version, label: string) => {
+export async function contend({
+  versions,
+  name,
+  strategies: ways,
+  locksOf,
+}: ContentionOptions): Promise<number[]> {
+  let [heldWeight, maxFence] = [0, 0];
+  const runClient = async (version: Version, label: string) => {
     const random = createRandom(1, label);
     const locks = locksOf(version);
-    let leases = 0;
+    let leaseCount = 0;
     for (let round = 0; round < ROUNDS; round++) {
-      const { weight, take } = random.pick(ways);
-      const before = greatest;
+      const { weight, acquire: take } = random.pick(ways);
+      const fenceBefore = maxFence;
       const lease = await take(locks, name).catch((error) => {
         if (version === versions.at(-1) || !isRefusal(error)) throw error;
         return null;
       });
       if (!lease) continue;
-      leases++;
-      held += weight;
-      expect(held).toBeLessThanOrEqual(CAPACITY);
-      expect(lease.fence).toBeGreaterThan(before);
-      greatest = Math.max(greatest, lease.fence);
+      leaseCount++;
+      heldWeight += weight;
+      expect(heldWeight).toBeLessThanOrEqual(CAPACITY);
+      expect(lease.fence).toBeGreaterThan(fenceBefore);
+      maxFence = Math.max(maxFence, lease.fence);
       if (random.chance(0.5)) await lease.extend();
-      held -= weight;
+      heldWeight -= weight;
       expect(await lease.release()).toBe("released");
     }
-    return leases;
+    return leaseCount;
   };
   return Promise.all(
     versions.map(async (version) => {
-      const counts = Array.from({ length: CLIENTS }, (_, i) => client(version, `${version.name} ${i}`));
-      return (await Promise.all(counts)).reduce((sum, leases) => sum + leases, 0);
+      const counts = Array.from({ length: CLIENTS }, (_, i) => runClient(version, `${version.name} ${i}`));
+      return (await Promise.all(counts)).reduce((sum, leaseCount) => sum + leaseCount, 0);
     }),
   );
 }

@@ -4,7 +4,7 @@ import { startFirefox, startRealChromium } from "./real-browsers.ts";
 import { startWebKit } from "./webkit.ts";
 
 /** Tab operations that every browser supports. */
-export interface AnyTab {
+export interface TestTab {
   /** Runs a function in the page. Arguments and results are serialized as JSON. */
   evaluate<Args extends unknown[], T>(fn: (...args: Args) => T, ...args: Args): Promise<Awaited<T>>;
   goto(url: string): Promise<unknown>;
@@ -12,9 +12,9 @@ export interface AnyTab {
   close(): Promise<void>;
 }
 
-export interface AnyBrowser {
+export interface TestBrowser {
   /** Opens a tab, and resolves when its page has loaded. */
-  open(url: string): Promise<AnyTab>;
+  open(url: string): Promise<TestTab>;
   close(): Promise<void>;
 }
 
@@ -23,22 +23,22 @@ export const BROWSERS = [
   {
     name: "Chromium",
     isInstalled: chromiumPath() !== null,
-    start: async () => overPuppeteer(await startRealChromium()),
+    start: async () => fromPuppeteer(await startRealChromium()),
   },
   {
     name: "Firefox",
     isInstalled: firefoxPath() !== null,
-    start: async () => overPuppeteer(await startFirefox()),
+    start: async () => fromPuppeteer(await startFirefox()),
   },
   { name: "WebKit", isInstalled: webKitDriverPath() !== null && xvfbPath() !== null, start: startWebKit },
 ];
 
-function overPuppeteer(browser: Browser): AnyBrowser {
+function fromPuppeteer(browser: Browser): TestBrowser {
   return {
     async open(url) {
       const page = await browser.newPage();
       await page.goto(url);
-      return page as AnyTab;
+      return page as TestTab;
     },
     close: () => browser.close(),
   };

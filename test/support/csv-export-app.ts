@@ -2,7 +2,7 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { type Locks, lockedResponse } from "../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
-import { type Serving, serve } from "./serve.ts";
+import { type RunningServer, serve } from "./serve.ts";
 
 /** One chunk per row, which is the worst case for anything that handles each chunk. */
 function exportRows(count: number): Response {
@@ -17,7 +17,7 @@ function exportRows(count: number): Response {
 }
 
 /** Serves the same CSV export at `/unwrapped`, `/lockedResponse`, and `/lockRoute`. */
-export function serveExport(locks: Locks, rows: number): Promise<Serving> {
+export function serveExport(locks: Locks, rows: number): Promise<RunningServer> {
   const handler = () => exportRows(rows);
   const app = new Hono()
     .get("/unwrapped", handler)

@@ -4,16 +4,16 @@ import { setTimeout as sleep } from "node:timers/promises";
  * Records event order. Node fires timers in deadline order even when they're late, so a test on a busy machine can
  * check that an event precedes an expiration by comparing it with a timer set for that time.
  */
-export class Order {
-  readonly happened: string[] = [];
+export class EventOrder {
+  readonly events: string[] = [];
 
-  note(what: string): void {
-    this.happened.push(what);
+  record(event: string): void {
+    this.events.push(event);
   }
 
-  async after(ms: number, what: string): Promise<void> {
+  async after(ms: number, event: string): Promise<void> {
     await sleep(ms);
-    this.note(what);
+    this.record(event);
   }
 }
 

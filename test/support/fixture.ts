@@ -11,7 +11,7 @@ import {
   restStore,
   systemClock,
 } from "../../packages/sdk/core/index.ts";
-import { ifTryFails } from "./attempts.ts";
+import { onAttemptFailure } from "./attempts.ts";
 import { type LockGateway, startVirtualGateway } from "./virtual-time/gateway.ts";
 
 declare module "vitest" {
@@ -49,7 +49,7 @@ export interface Client {
 }
 
 export const TOKEN = "test-token";
-let names = 0;
+let nameCounter = 0;
 
 export interface Backend<G> {
   readonly gateway: G;
@@ -60,22 +60,23 @@ export interface Backend<G> {
 
 /** Runs lock tests on a real engine, using virtual or real time depending on the Vitest project. */
 export function onEveryEngine(title: string, tests: (fixture: Fixture) => void): void {
-  if (inject("time") === "virtual") onBackend(`${title} [virtual time]`, startVirtual, tests);
+  if (inject("time") === "virtual") onBackend(`${title} [virtual time]`, startVirtualBackend, tests);
   else onRealEngine(title, tests);
 }
 
 /** Runs tests that need sockets, processes or real time, on redis-server if it is installed. */
 export function onRealEngine(title: string, tests: (fixture: Fixture<Gateway>) => void): void {
   // `npm test` installs redis-server or warns that these tests can't run. In CI, they fail without it.
-  for (const engine of engines()) onBackend(`${title} [${engine.name}]`, () => startReal(engine), tests);
+  for (const engine of engines())
+    onBackend(`${title} [${engine.name}]`, () => startRealBackend(engine), tests);
 }
 
-async function startVirtual(): Promise<Backend<LockGateway>> {
+async function startVirtualBackend(): Promise<Backend<LockGateway>> {
   const gateway = await startVirtualGateway(TOKEN);
   return { gateway, restart: () => gateway.engine.restart(), stop: () => gateway.close() };
 }
 
-export async function startReal(engine: TestEngine): Promise<Backend<Gateway>> {
+export async function startRealBackend(engine: TestEngine): Promise<Backend<Gateway>> {
   const { redisUrl, restart, stop } = await engine.start();
   const gateway = await startGateway({
     port: 0,
@@ -109,21 +110,21 @@ function onBackend<G extends LockGateway>(
     });
     afterEach(() => backend?.gateway.faults.clear());
     afterAll(() => backend?.stop());
-    const running = () => {
+    const requireBackend = () => {
       if (!backend) throw new Error("the gateway exists only while tests run");
       return backend;
     };
-    const client = (options?: ClientOptions) => connect(running().gateway, options);
-    const name = () => `name-${++names}`;
+    const client = (options?: ClientOptions) => connect(requireBackend().gateway, options);
+    const name = () => `name-${++nameCounter}`;
     tests({
       get gateway() {
-        return running().gateway;
+        return requireBackend().gateway;
       },
       client,
-      warmClient: async (options) => warm(client(options), name()),
+      warmClient: async (options) => warmUp(client(options), name()),
       name,
       deliver: ({ url, method, body }) => post(url, method, body),
-      restartEngine: () => running().restart(),
+      restartEngine: () => requireBackend().restart(),
     });
   });
 }
@@ -140,7 +141,7 @@ function connect(
     options.onEvent?.(event);
   };
   const locks = createLocks({ store, clock, ...options, onEvent });
-  ifTryFails(() => {
+  onAttemptFailure(() => {
     disconnect(network);
     // `close` rejects because the client can no longer release its leases.
     locks.close().catch(() => {});
@@ -153,7 +154,7 @@ export function disconnect(network: FaultyFetch): void {
   network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
 }
 
-async function warm(client: Client, name: string): Promise<Client> {
+async function warmUp(client: Client, name: string): Promise<Client> {
   const lease = await client.locks.acquire(name);
   await lease.extend();
   await client.locks.inspect(name);
@@ -173,18 +174,18 @@ async function post(url: string, method: string, body: string): Promise<void> {
 }
 
 /** The system clocks with an offset, to simulate a paused process or a changed wall clock. */
-export function movableClock(): Clock & { freeze(ms: number): void; jumpWall(ms: number): void } {
-  let frozen = 0;
-  let jumped = 0;
+export function adjustableClock(): Clock & { freeze(ms: number): void; jumpWall(ms: number): void } {
+  let frozenMs = 0;
+  let wallOffsetMs = 0;
   return {
     ...systemClock,
-    now: () => systemClock.now() + frozen,
-    wall: () => systemClock.wall() + frozen + jumped,
+    now: () => systemClock.now() + frozenMs,
+    wall: () => systemClock.wall() + frozenMs + wallOffsetMs,
     freeze: (ms) => {
-      frozen += ms;
+      frozenMs += ms;
     },
     jumpWall: (ms) => {
-      jumped += ms;
+      wallOffsetMs += ms;
     },
   };
 }

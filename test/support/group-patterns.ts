@@ -1,22 +1,22 @@
 import { GROUPS } from "./groups.mjs";
 
-const ANYWHERE = "{packages,test,tools}/**";
+const ALL_FOLDERS_GLOB = "{packages,test,tools}/**";
 /** Virtual time wouldn't wait for a child process, so only `timed` runs these files. */
-const PROCESS_TESTS = `${ANYWHERE}/*-process.test.ts`;
+const PROCESS_TESTS = `${ALL_FOLDERS_GLOB}/*-process.test.ts`;
 /** A test file without a group in its name. */
-const NO_SUFFIX = "+([^./]).test.ts";
+const UNGROUPED_TEST_GLOB = "+([^./]).test.ts";
 
 /** Returns the globs that select a group's test files. */
 export function filePatterns(name: string): { include: string[]; exclude: string[] } {
   const members = name === "quick" ? ["quick", "timed"] : [name];
   const folders = members.flatMap((member) => GROUPS[member]?.folders ?? []);
   const include = [
-    ...folders.map((folder) => `${folder}/**/${NO_SUFFIX}`),
-    ...members.map((member) => `${ANYWHERE}/*.${member}.test.ts`),
+    ...folders.map((folder) => `${folder}/**/${UNGROUPED_TEST_GLOB}`),
+    ...members.map((member) => `${ALL_FOLDERS_GLOB}/*.${member}.test.ts`),
   ];
   const exclude = [
     "**/node_modules/**",
-    ...nestedFolders(folders).map((folder) => `${folder}/**/${NO_SUFFIX}`),
+    ...nestedFolders(folders).map((folder) => `${folder}/**/${UNGROUPED_TEST_GLOB}`),
   ];
 
   if (name !== "timed") return { include, exclude: [...exclude, PROCESS_TESTS] };

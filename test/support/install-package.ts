@@ -13,17 +13,17 @@ const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
   .flatMap((folders) => globSync(folders, { cwd: ROOT }))
   .concat(".");
 
-let unpacked: Promise<string> | undefined;
+let unpackedPath: Promise<string> | undefined;
 
 /**
  * Installs exactly the files that npm packs into a folder outside the repository, and links the given `libraries` from
  * this workspace. Build the package first.
  */
 export async function installPackage(folder: string, libraries: readonly string[] = []): Promise<void> {
-  unpacked ??= unpack();
+  unpackedPath ??= unpack();
   const modules = join(folder, "node_modules");
   // Copy instead of linking, because Node resolves dependencies from a file's real path.
-  await cp(await unpacked, join(modules, "holdfast"), { recursive: true });
+  await cp(await unpackedPath, join(modules, "holdfast"), { recursive: true });
   await mkdir(join(modules, ".bin"), { recursive: true });
   for (const [command, file] of [
     ["holdfast", "cli"],
@@ -61,7 +61,7 @@ async function unpack(): Promise<string> {
 
 /** Returns the environment without npm and test runner variables, like a user's shell. */
 export function userEnvironment(): NodeJS.ProcessEnv {
-  const settings =
+  const excludedVariables =
     /^(npm_(?!config_(?:cache|registry)$)|VITEST|HOLDFAST_|NODE_ENV$|TEST$|DEV$|PROD$|MODE$|SSR$|BASE_URL$)/i;
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.test(name)));
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !excludedVariables.test(name)));
 }

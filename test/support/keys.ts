@@ -8,6 +8,6 @@ export function keysOf({ commands }: RecordedRequest): readonly string[] {
 }
 
 /** Matches one lock's requests so a fault doesn't affect other tests. `name` can't contain special characters. */
-export function about(name: string): (request: FaultRequest) => boolean {
-  return ({ commands }) => commands.flat().some((word) => word.includes(`{${name}}`));
+export function matchesLock(name: string): (request: FaultRequest) => boolean {
+  return ({ commands }) => commands.flat().some((arg) => arg.includes(`{${name}}`));
 }

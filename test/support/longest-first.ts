@@ -1,7 +1,7 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a large share of their group's running time. */
-const LONG = [
+const SLOW_FILES = [
   "test/client/browser/page-renewal.test.ts",
   "test/core/waiting/crashed-holder-and-waiters.test.ts",
   "test/docs/snippets.tools.test.ts",
@@ -16,7 +16,8 @@ const LONG = [
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const group = ({ project }: TestSpecification) => project.config.sequence.groupOrder;
-    const rank = ({ moduleId }: TestSpecification) => (LONG.some((path) => moduleId.endsWith(path)) ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification) =>
+      SLOW_FILES.some((path) => moduleId.endsWith(path)) ? 0 : 1;
     return (await super.sort(files)).sort((a, b) => group(a) - group(b) || rank(a) - rank(b));
   }
 }

@@ -1,13 +1,15 @@
 import type { ListOptions, Locks } from "../../packages/sdk/core/index.ts";
 
 /** Returns all locks, grouped by page. */
-export async function everyPage<Lock>(
-  read: (from: { cursor?: string }) => Promise<{ locks: readonly Lock[]; cursor: string | undefined }>,
+export async function readAllPages<Lock>(
+  readPage: (pageOptions: {
+    cursor?: string;
+  }) => Promise<{ locks: readonly Lock[]; cursor: string | undefined }>,
 ): Promise<(readonly Lock[])[]> {
   const pages: (readonly Lock[])[] = [];
   let cursor: string | undefined;
   do {
-    const page = await read(cursor === undefined ? {} : { cursor });
+    const page = await readPage(cursor === undefined ? {} : { cursor });
     pages.push(page.locks);
     cursor = page.cursor;
   } while (cursor !== undefined);
@@ -15,4 +17,4 @@ export async function everyPage<Lock>(
 }
 
 export const listPages = (locks: Pick<Locks, "list">, options: Omit<ListOptions, "cursor"> = {}) =>
-  everyPage((from) => locks.list({ ...options, ...from }));
+  readAllPages((pageOptions) => locks.list({ ...options, ...pageOptions }));

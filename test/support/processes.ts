@@ -11,11 +11,11 @@ export interface Process {
 
 /** Returns all descendants of a process, in any process group. */
 export function descendants(pid: number): Process[] {
-  const all = runningProcesses();
+  const processes = runningProcesses();
   const found: Process[] = [];
   const parents = [pid];
   for (let parent = parents.pop(); parent !== undefined; parent = parents.pop()) {
-    const children = all.filter((one) => one.parent === parent);
+    const children = processes.filter((candidate) => candidate.parent === parent);
     found.push(...children);
     parents.push(...children.map(({ pid }) => pid));
   }

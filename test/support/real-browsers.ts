@@ -1,27 +1,31 @@
 import { type Browser, launch, type Page } from "puppeteer-core";
 import { chromiumPath, firefoxPath } from "../../scripts/system-packages.ts";
-import { FLAGS } from "./chromium.ts";
+import { CHROMIUM_FLAGS } from "./chromium.ts";
 
 // Browsers with realistic tab behavior. Playwright keeps every page visible and can't drive stock Firefox.
 
 /** Puppeteer passes these by default. */
-const WITHOUT_THROTTLING = [
+const NO_THROTTLING_FLAGS = [
   "--disable-background-timer-throttling",
   "--disable-backgrounding-occluded-windows",
   "--disable-renderer-backgrounding",
 ];
 /** Throttles a hidden tab's timers to once a minute after five seconds instead of several minutes. */
-const THROTTLE_SOON = "--enable-features=IntensiveWakeUpThrottling:grace_period_seconds/5";
+const EARLY_THROTTLING_FLAG = "--enable-features=IntensiveWakeUpThrottling:grace_period_seconds/5";
 
 /** Starts Chromium so that each new tab hides the others in its context. */
 export function startRealChromium(): Promise<Browser> {
   const executablePath = chromiumPath();
   if (executablePath === null) throw new Error("Chromium is not installed");
-  return launch({ executablePath, args: [...FLAGS, THROTTLE_SOON], ignoreDefaultArgs: WITHOUT_THROTTLING });
+  return launch({
+    executablePath,
+    args: [...CHROMIUM_FLAGS, EARLY_THROTTLING_FLAG],
+    ignoreDefaultArgs: NO_THROTTLING_FLAGS,
+  });
 }
 
 /** Firefox has no flag to disable background requests, so this disables DNS. The tests use 127.0.0.1. */
-const WITHOUT_BACKGROUND_REQUESTS = {
+const FIREFOX_OFFLINE_PREFS = {
   "network.dns.disabled": true,
   "network.trr.mode": 5,
   "network.proxy.type": 0,
@@ -37,7 +41,7 @@ export function startFirefox(): Promise<Browser> {
   return launch({
     browser: "firefox",
     executablePath,
-    extraPrefsFirefox: WITHOUT_BACKGROUND_REQUESTS,
+    extraPrefsFirefox: FIREFOX_OFFLINE_PREFS,
     timeout: 90_000,
   });
 }

@@ -4,11 +4,11 @@ import { KEY_LOCKING, type Store } from "../../packages/sdk/core/store/index.ts"
 const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
 
 /** Wraps a store to rewrite each script, so Redis can emulate another server's behavior. */
-export function changingScripts(store: Store, change: (source: string) => string): Store {
+export function withRewrittenScripts(store: Store, rewrite: (source: string) => string): Store {
   return {
     ...store,
     run(script, ...rest) {
-      const source = change(script.source);
+      const source = rewrite(script.source);
       const digests = { digest: sha1(source), keyLockingDigest: sha1(KEY_LOCKING + source) };
       return store.run({ ...script, source, ...digests }, ...rest);
     },

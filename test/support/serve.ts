@@ -3,12 +3,12 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 
 /** An HTTP server on a free loopback port. */
-export interface Serving extends AsyncDisposable {
+export interface RunningServer extends AsyncDisposable {
   readonly url: string;
   stop(): Promise<void>;
 }
 
-export async function serve(listener: RequestListener): Promise<Serving> {
+export async function serve(listener: RequestListener): Promise<RunningServer> {
   const server = createServer(listener);
   server.listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -15,6 +15,6 @@ export function recordKey(name: string): string {
  * When the lock's record expires, in milliseconds since the epoch. This depends on the lease, not on when you call it.
  * Rewriting the record may shift it by a millisecond due to rounding.
  */
-export async function recordEndsAt({ gateway }: Fixture, name: string): Promise<number> {
+export async function recordExpiresAt({ gateway }: Fixture, name: string): Promise<number> {
   return Number(await gateway.command("PEXPIRETIME", recordKey(name)));
 }

@@ -16,7 +16,7 @@ import {
 import { TOKEN } from "./fixture.ts";
 
 /** A redis-server shared by another library (over TCP) and Holdfast (through the gateway). */
-export interface Side {
+export interface SharedRedis {
   readonly server: RedisServer;
   readonly gateway: Gateway;
   /** A connection for the other library, closed after the test. */
@@ -27,15 +27,15 @@ export interface Side {
   name(): string;
 }
 
-let names = 0;
+let nameCounter = 0;
 
-export function besideRedis(title: string, tests: (side: Side) => void): void {
-  const missing = redisServerPath() === null && !process.env.CI;
-  describe.skipIf(missing)(title, () => tests(startSide()));
+export function describeWithSharedRedis(title: string, tests: (shared: SharedRedis) => void): void {
+  const isRedisMissing = redisServerPath() === null && !process.env.CI;
+  describe.skipIf(isRedisMissing)(title, () => tests(startSharedRedis()));
 }
 
 /** Starts a server for the current suite. */
-export function startSide(): Side {
+export function startSharedRedis(): SharedRedis {
   let server: RedisServer;
   let gateway: Gateway;
   beforeAll(async () => {
@@ -67,6 +67,6 @@ export function startSide(): Side {
     },
     store,
     locks: (options) => createLocks({ store: store(), ...options }),
-    name: () => `rival-${++names}`,
+    name: () => `rival-${++nameCounter}`,
   };
 }

@@ -14,8 +14,8 @@ const POOL_SIZE = 3;
 const PATHS = ["/", "/pipeline", "/multi-exec"];
 
 type Command = readonly string[];
-type Row = { readonly result: unknown } | { readonly error: string };
-type Answer = readonly [status: number, body?: unknown];
+type CommandResult = { readonly result: unknown } | { readonly error: string };
+type HttpResponse = readonly [status: number, body?: unknown];
 
 export interface Srh extends AsyncDisposable {
   readonly url: string;
@@ -28,9 +28,9 @@ export interface Srh extends AsyncDisposable {
    * Makes the next matching command share a connection with another client. A plain command lands in that client's
    * transaction, so its reply is `QUEUED`. A transaction gets that client's command, so its reply has an extra row.
    *
-   * @param ending - How the other client ends its transaction. After `DISCARD`, a plain command hasn't run.
+   * @param endCommand - How the other client ends its transaction. After `DISCARD`, a plain command hasn't run.
    */
-  collideNext(matches: (command: Command) => boolean, ending?: "EXEC" | "DISCARD"): void;
+  collideNext(matches: (command: Command) => boolean, endCommand?: "EXEC" | "DISCARD"): void;
 }
 
 export async function startSrh(): Promise<Srh> {
@@ -39,21 +39,21 @@ export async function startSrh(): Promise<Srh> {
   const pool = Array.from({ length: POOL_SIZE }, () =>
     stack.adopt(new Redis(redisUrl), (connection) => connection.disconnect()),
   );
-  let turn = 0;
-  let otherEnding = "EXEC";
+  let nextConnection = 0;
+  let otherEndCommand = "EXEC";
   let shouldCollide: ((command: Command) => boolean) | undefined;
 
   /** Writes the commands to the next connection all at once, so only `collideNext` causes a collision. */
-  function send(...commands: Command[]): Promise<Row[]> {
-    const connection = pool[turn++ % POOL_SIZE] as Redis;
-    const rows = commands.map(([name = "", ...args]) =>
+  function send(...commands: Command[]): Promise<CommandResult[]> {
+    const connection = pool[nextConnection++ % POOL_SIZE] as Redis;
+    const results = commands.map(([name = "", ...args]) =>
       // In upper case, ioredis doesn't recognize a command, so it leaves the arguments and the reply unchanged.
       connection.callBuffer(name.toUpperCase(), ...args).then(
         (result) => ({ result }),
         (error: Error) => ({ error: error.message }),
       ),
     );
-    return Promise.all(rows);
+    return Promise.all(results);
   }
 
   function collides(command: Command): boolean {
@@ -62,23 +62,27 @@ export async function startSrh(): Promise<Srh> {
     return true;
   }
 
-  async function run(command: Command): Promise<Row> {
-    if (!collides(command)) return (await send(command))[0] as Row;
-    return (await send(["MULTI"], command, [otherEnding]))[1] as Row;
+  async function run(command: Command): Promise<CommandResult> {
+    if (!collides(command)) return (await send(command))[0] as CommandResult;
+    return (await send(["MULTI"], command, [otherEndCommand]))[1] as CommandResult;
   }
 
-  async function runAll(path: string, commands: Command[]): Promise<Row | Row[]> {
+  async function runAll(path: string, commands: Command[]): Promise<CommandResult | CommandResult[]> {
     if (path === "/multi-exec") {
-      const foreign = commands.some(collides) ? [["PING"]] : [];
-      const row = (await send(["MULTI"], ...foreign, ...commands, ["EXEC"])).at(-1) as Row;
-      return "error" in row ? row : (row.result as unknown[]).map((result) => ({ result }));
+      const otherClientCommands = commands.some(collides) ? [["PING"]] : [];
+      const commandResult = (await send(["MULTI"], ...otherClientCommands, ...commands, ["EXEC"])).at(
+        -1,
+      ) as CommandResult;
+      return "error" in commandResult
+        ? commandResult
+        : (commandResult.result as unknown[]).map((result) => ({ result }));
     }
-    const rows: Row[] = [];
-    for (const command of commands) rows.push(await run(command));
-    return path === "/" ? (rows[0] as Row) : rows;
+    const results: CommandResult[] = [];
+    for (const command of commands) results.push(await run(command));
+    return path === "/" ? (results[0] as CommandResult) : results;
   }
 
-  async function answer(request: IncomingMessage): Promise<Answer> {
+  async function handleRequest(request: IncomingMessage): Promise<HttpResponse> {
     const { method, url: path = "", headers } = request;
     if (method === "POST" && headers["content-type"] !== "application/json")
       return [400, { error: "The content type must be application/json." }];
@@ -94,36 +98,40 @@ export async function startSrh(): Promise<Srh> {
         500,
         { error: "SRH: Unable to connect to the Redis server. See SRH logs for more information." },
       ];
-    const rows = await runAll(path, commands);
-    const encode = (row: Row) =>
-      "error" in row ? row : { result: toJson(row.result, headers["upstash-encoding"] === "base64") };
-    return Array.isArray(rows) ? [200, rows.map(encode)] : ["error" in rows ? 400 : 200, encode(rows)];
+    const results = await runAll(path, commands);
+    const encode = (commandResult: CommandResult) =>
+      "error" in commandResult
+        ? commandResult
+        : { result: toJson(commandResult.result, headers["upstash-encoding"] === "base64") };
+    return Array.isArray(results)
+      ? [200, results.map(encode)]
+      : ["error" in results ? 400 : 200, encode(results)];
   }
 
   const { url } = stack.use(
     await serve(async (request, response) => {
-      const [status, body] = await answer(request).catch((): Answer => [500]);
+      const [status, body] = await handleRequest(request).catch((): HttpResponse => [500]);
       response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
     }),
   );
-  const owned = stack.move();
+  const resources = stack.move();
   const srh: Srh = {
     url,
     token: TOKEN,
     received: [],
     isRedisDown: false,
-    collideNext(matches, ending = "EXEC") {
-      otherEnding = ending;
+    collideNext(matches, endCommand = "EXEC") {
+      otherEndCommand = endCommand;
       shouldCollide = matches;
     },
-    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
   return srh;
 }
 
 /** @throws TypeError if a reply must be sent as text but isn't UTF-8. SRH then responds with an empty 500. */
 function toJson(reply: unknown, isBase64: boolean): unknown {
-  if (Array.isArray(reply)) return reply.map((each) => toJson(each, isBase64));
+  if (Array.isArray(reply)) return reply.map((item) => toJson(item, isBase64));
   if (!Buffer.isBuffer(reply)) return reply;
   if (isBase64) return reply.toString("base64");
   return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(reply);

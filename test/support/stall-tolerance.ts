@@ -10,14 +10,14 @@ export const STALL_MS = inject("time") === "virtual" ? 0 : 600;
 const HOUR_MS = 3_600_000;
 
 /** Delays each test if necessary so it won't cross an hour boundary within `testMs`. */
-export function withinOneHour(testMs = 30_000): void {
-  beforeEach(() => untilWithinOneHour(testMs));
+export function avoidHourBoundary(testMs = 30_000): void {
+  beforeEach(() => waitPastHourBoundary(testMs));
 }
 
 /** Waits for the next hour if it begins within `ms`. */
-export async function untilWithinOneHour(ms: number): Promise<void> {
-  const leftMs = HOUR_MS - (Date.now() % HOUR_MS);
-  if (leftMs < ms) await sleep(leftMs + 1000);
+export async function waitPastHourBoundary(ms: number): Promise<void> {
+  const remainingMs = HOUR_MS - (Date.now() % HOUR_MS);
+  if (remainingMs < ms) await sleep(remainingMs + 1000);
 }
 
 /**

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
 /** `up` is client to server, and `down` is server to client. */
-export type Way = "up" | "down" | "both";
+export type Direction = "up" | "down" | "both";
 
 /** A proxy that delays, stalls, or drops connections on demand and is otherwise lossless. */
 export interface TcpProxy extends AsyncDisposable {
@@ -10,7 +10,7 @@ export interface TcpProxy extends AsyncDisposable {
   /** Latency in each direction, in milliseconds. */
   delayMs: number;
   /** Buffers all data in this direction, on both existing and new connections. */
-  stall(way: Way): void;
+  stall(direction: Direction): void;
   /** Resumes forwarding and delivers buffered data. */
   resume(): void;
   /** Drops all connections and their buffered data. New connections still work. */
@@ -19,80 +19,80 @@ export interface TcpProxy extends AsyncDisposable {
   loseNextReply(): void;
 }
 
-interface Link {
+interface SocketPair {
   readonly client: Socket;
   readonly upstream: Socket;
 }
 
-/** Listens on a free loopback port and forwards bytes to `target`. */
-export async function startTcpProxy(target: number): Promise<TcpProxy> {
-  const links = new Set<Link>();
+/** Listens on a free loopback port and forwards bytes to `targetPort`. */
+export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
+  const pairs = new Set<SocketPair>();
   const stalled = { up: false, down: false };
-  let losing = false;
+  let dropNextReply = false;
 
   const server = createServer({ noDelay: true }, (client) => {
-    const upstream = connect({ port: target, host: "127.0.0.1", noDelay: true });
-    const link = { client, upstream };
-    links.add(link);
-    const follow = (socket: Socket, other: Socket) => {
+    const upstream = connect({ port: targetPort, host: "127.0.0.1", noDelay: true });
+    const pair = { client, upstream };
+    pairs.add(pair);
+    const propagateClose = (socket: Socket, other: Socket) => {
       socket.on("error", () => other.destroy());
       // Use `end` instead of `destroy` so pending data still arrives.
       socket.on("close", () => {
         other.end();
-        if (other.destroyed) links.delete(link);
+        if (other.destroyed) pairs.delete(pair);
       });
     };
-    follow(client, upstream);
-    follow(upstream, client);
-    client.on("data", (chunk) => pass(chunk, upstream));
+    propagateClose(client, upstream);
+    propagateClose(upstream, client);
+    client.on("data", (chunk) => forward(chunk, upstream));
     upstream.on("data", (chunk) => {
-      if (!losing) return pass(chunk, client);
-      losing = false;
-      reset(link);
+      if (!dropNextReply) return forward(chunk, client);
+      dropNextReply = false;
+      reset(pair);
     });
-    flow(link);
+    applyStallState(pair);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
 
-  function pass(chunk: Buffer, to: Socket): void {
+  function forward(chunk: Buffer, to: Socket): void {
     // Timers with equal delays fire in order, so chunks stay in order.
     if (proxy.delayMs > 0) setTimeout(() => to.writable && to.write(chunk), proxy.delayMs);
     else to.write(chunk);
   }
   /** Pausing a socket buffers its data and eventually applies backpressure to the sender. */
-  function flow({ client, upstream }: Link): void {
+  function applyStallState({ client, upstream }: SocketPair): void {
     client[stalled.up ? "pause" : "resume"]();
     upstream[stalled.down ? "pause" : "resume"]();
   }
   const proxy: TcpProxy = {
     port: (server.address() as AddressInfo).port,
     delayMs: 0,
-    stall(way) {
-      if (way !== "down") stalled.up = true;
-      if (way !== "up") stalled.down = true;
-      links.forEach(flow);
+    stall(direction) {
+      if (direction !== "down") stalled.up = true;
+      if (direction !== "up") stalled.down = true;
+      pairs.forEach(applyStallState);
     },
     resume() {
       stalled.up = false;
       stalled.down = false;
-      links.forEach(flow);
+      pairs.forEach(applyStallState);
     },
-    cut: () => links.forEach(reset),
+    cut: () => pairs.forEach(reset),
     loseNextReply() {
-      losing = true;
+      dropNextReply = true;
     },
     async [Symbol.asyncDispose]() {
       const closed = once(server, "close");
       server.close();
-      links.forEach(reset);
+      pairs.forEach(reset);
       await closed;
     },
   };
   return proxy;
 }
 
-function reset({ client, upstream }: Link): void {
+function reset({ client, upstream }: SocketPair): void {
   client.resetAndDestroy();
   upstream.resetAndDestroy();
 }

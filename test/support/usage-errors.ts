@@ -7,32 +7,36 @@ export function forbiddenFetch(): FaultyFetch {
   return faultyFetch(async () => new Response("{}", { status: 500 }));
 }
 
-const mistake = (text: RegExp) => ({
+const usageError = (pattern: RegExp) => ({
   name: "HoldfastError",
   code: "invalid-argument",
-  message: expect.stringMatching(text),
+  message: expect.stringMatching(pattern),
 });
 
-/** Asserts that the call returns a promise that rejects with a usage error matching `text`. */
-export async function expectMistake(call: () => Promise<unknown>, text: RegExp, what = ""): Promise<void> {
+/** Asserts that the call returns a promise that rejects with a usage error matching `pattern`. */
+export async function expectUsageRejection(
+  call: () => Promise<unknown>,
+  pattern: RegExp,
+  label = "",
+): Promise<void> {
   let promise: Promise<unknown> | undefined;
-  const make = () => {
+  const invoke = () => {
     promise = call();
   };
-  expect.soft(make, `${what} threw synchronously instead of rejecting`).not.toThrow();
-  await expect.soft(promise, what).rejects.toMatchObject(mistake(text));
+  expect.soft(invoke, `${label} threw synchronously instead of rejecting`).not.toThrow();
+  await expect.soft(promise, label).rejects.toMatchObject(usageError(pattern));
 }
 
-/** Asserts that the call synchronously throws a usage error matching `text`. */
-export function expectThrownMistake(call: () => unknown, text: RegExp): void {
-  expect.soft(call).toThrow(expect.objectContaining(mistake(text)));
+/** Asserts that the call synchronously throws a usage error matching `pattern`. */
+export function expectUsageThrow(call: () => unknown, pattern: RegExp): void {
+  expect.soft(call).toThrow(expect.objectContaining(usageError(pattern)));
 }
 
 /**
  * A clock that postpones timers of 1.2 to 2 seconds, the polling interval for a latch with a count of 100, so only a
  * notification can end the wait.
  */
-export function withoutPolls(): Clock {
+export function clockWithoutPolling(): Clock {
   return {
     ...systemClock,
     setTimeout: (fn, ms) => systemClock.setTimeout(fn, ms >= 1200 && ms < 2000 ? 60_000 : ms),

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { webKitDriverPath, xvfbPath } from "../../scripts/system-packages.ts";
-import type { AnyBrowser, AnyTab } from "./cross-browser.ts";
+import type { TestBrowser, TestTab } from "./cross-browser.ts";
 
 // Drives WebKitGTK over classic WebDriver, which neither Puppeteer nor Playwright supports. Its MiniBrowser has no
 // updater or telemetry, so all traffic comes from its pages.
@@ -16,7 +16,7 @@ import type { AnyBrowser, AnyTab } from "./cross-browser.ts";
 type Command = <T>(method: "GET" | "POST" | "DELETE", path: string, body?: object) => Promise<T>;
 
 /** Starts the installed WebKitGTK on a dedicated display. */
-export async function startWebKit(): Promise<AnyBrowser> {
+export async function startWebKit(): Promise<TestBrowser> {
   const [driver, xvfb] = [webKitDriverPath(), xvfbPath()];
   if (driver === null || xvfb === null) throw new Error("WebKitWebDriver or Xvfb is not installed");
   await using stack = new AsyncDisposableStack();
@@ -24,12 +24,12 @@ export async function startWebKit(): Promise<AnyBrowser> {
   stack.defer(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
 
   // Xvfb picks a free display and writes its number when ready.
-  const screen = spawn(xvfb, ["-displayfd", "3", "-nolisten", "tcp", "-noreset"], {
+  const xvfbProcess = spawn(xvfb, ["-displayfd", "3", "-nolisten", "tcp", "-noreset"], {
     detached: true,
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
-  stack.adopt(screen, stopGroup);
-  const display = (await text(screen.stdio[3] as Readable)).trim();
+  stack.adopt(xvfbProcess, stopProcessGroup);
+  const display = (await text(xvfbProcess.stdio[3] as Readable)).trim();
   if (display === "") throw new Error("Xvfb did not start");
 
   const port = await freePort();
@@ -42,30 +42,32 @@ export async function startWebKit(): Promise<AnyBrowser> {
     NO_AT_BRIDGE: "1",
     DBUS_SESSION_BUS_ADDRESS: "disabled:",
   };
-  stack.adopt(spawn(driver, [`--port=${port}`], { env, detached: true, stdio: "ignore" }), stopGroup);
+  stack.adopt(spawn(driver, [`--port=${port}`], { env, detached: true, stdio: "ignore" }), stopProcessGroup);
   const url = `http://127.0.0.1:${port}`;
-  await vi.waitFor(() => commandsAt(url)("GET", "/status"), { timeout: 60_000 });
+  await vi.waitFor(() => webDriverClient(url)("GET", "/status"), { timeout: 60_000 });
   const capabilities = { alwaysMatch: { timeouts: { script: 60_000 } } };
-  const { sessionId } = await commandsAt(url)<{ sessionId: string }>("POST", "/session", { capabilities });
-  const command = commandsAt(`${url}/session/${sessionId}`);
+  const { sessionId } = await webDriverClient(url)<{ sessionId: string }>("POST", "/session", {
+    capabilities,
+  });
+  const command = webDriverClient(`${url}/session/${sessionId}`);
   // Keep the first window open, because closing the last window ends the session.
-  const first = await command<string>("GET", "/window");
+  const firstWindow = await command<string>("GET", "/window");
 
-  const started = stack.move();
+  const resources = stack.move();
   return {
     async open(url) {
-      await command("POST", "/window", { handle: first });
+      await command("POST", "/window", { handle: firstWindow });
       const { handle } = await command<{ handle: string }>("POST", "/window/new", { type: "tab" });
       const tab = tabOf(command, handle);
       await tab.goto(url);
       return tab;
     },
-    close: () => started.disposeAsync(),
+    close: () => resources.disposeAsync(),
   };
 }
 
 /** A session has one active tab, so tests must await each call before making the next. */
-function tabOf(command: Command, handle: string): AnyTab {
+function tabOf(command: Command, handle: string): TestTab {
   const inTab: Command = async (method, path, body) => {
     await command("POST", "/window", { handle });
     return command(method, path, body);
@@ -79,7 +81,7 @@ function tabOf(command: Command, handle: string): AnyTab {
   };
 }
 
-function commandsAt(url: string): Command {
+function webDriverClient(url: string): Command {
   return async (method, path, body) => {
     const response = await fetch(url + path, { method, body: body ? JSON.stringify(body) : null });
     const { value } = await response.json();
@@ -89,7 +91,7 @@ function commandsAt(url: string): Command {
 }
 
 /** Terminates a detached process and its descendants. */
-async function stopGroup(child: ChildProcess): Promise<void> {
+async function stopProcessGroup(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const exited = once(child, "exit");
   process.kill(-child.pid, "SIGTERM");

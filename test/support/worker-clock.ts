@@ -22,26 +22,26 @@ export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): Worker
   let computedMs = 0;
   let lastIoAt = Date.now();
   let timers: Timer[] = [];
-  let firing: Timer | undefined;
+  let activeTimer: Timer | undefined;
   let isBusy = false;
-  let wakeUp: ReturnType<typeof setTimeout> | undefined;
+  let wakeTimer: ReturnType<typeof setTimeout> | undefined;
   const trueTime = () => Date.now() + computedMs;
-  const now = () => Math.min(lastIoAt, (firing ?? timers[0])?.dueAt ?? lastIoAt);
+  const now = () => Math.min(lastIoAt, (activeTimer ?? timers[0])?.dueAt ?? lastIoAt);
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
   function schedule(): void {
-    clearTimeout(wakeUp);
+    clearTimeout(wakeTimer);
     const [next] = timers;
-    if (next && !firing && !isBusy) wakeUp = setTimeout(fire, Math.max(next.dueAt - trueTime(), 0));
+    if (next && !activeTimer && !isBusy) wakeTimer = setTimeout(fire, Math.max(next.dueAt - trueTime(), 0));
   }
 
   async function fire(): Promise<void> {
-    firing = timers.shift();
-    lastIoAt = Math.max(trueTime(), firing?.dueAt ?? 0);
-    firing?.run();
+    activeTimer = timers.shift();
+    lastIoAt = Math.max(trueTime(), activeTimer?.dueAt ?? 0);
+    activeTimer?.run();
     // Continuations of promises that the callback settles also see the timer's scheduled time.
     await pause(0);
-    firing = undefined;
+    activeTimer = undefined;
     schedule();
   }
 
@@ -68,7 +68,7 @@ export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): Worker
       } finally {
         // Complete as a separate event, never during a timer callback.
         do await pause(1);
-        while (firing || isBusy);
+        while (activeTimer || isBusy);
         lastIoAt = trueTime();
       }
     },

@@ -13,15 +13,15 @@ interface DevOptions {
 }
 
 /**
- * Runs `npm run dev` in a Worker project and calls `use` once the service is healthy. Then simulates Ctrl-C and expects
+ * Runs `npm run dev` in a Worker project and calls `callback` once the service is healthy. Then simulates Ctrl-C and expects
  * the Worker and its database to exit.
  */
 export async function withWorkerDev(
   folder: string,
   { port, gatewayPort, command: [program, ...args] = ["npm", "run", "dev", "--"] }: DevOptions,
-  use: (url: string) => Promise<void>,
+  callback: (url: string) => Promise<void>,
 ): Promise<void> {
-  const dev = spawn(program, [...args, "--port", `${port}`, "--inspector-port", `${await freePort()}`], {
+  const child = spawn(program, [...args, "--port", `${port}`, "--inspector-port", `${await freePort()}`], {
     cwd: folder,
     // Use this workspace's Node, because wrangler requires version 22 or later.
     env: {
@@ -33,18 +33,18 @@ export async function withWorkerDev(
     stdio: ["ignore", "ignore", "inherit"],
     detached: true,
   });
-  const ended = once(dev, "close");
+  const exited = once(child, "close");
   try {
-    await vi.waitUntil(async () => dev.exitCode !== null || (await isListening(port)), {
+    await vi.waitUntil(async () => child.exitCode !== null || (await isListening(port)), {
       timeout: 90_000,
       interval: 250,
     });
     const url = `http://localhost:${port}`;
     expect((await fetch(`${url}/healthz`)).status).toBe(200);
-    await use(url);
+    await callback(url);
   } finally {
-    if (dev.pid && dev.exitCode === null) process.kill(-dev.pid, "SIGINT");
-    await ended;
+    if (child.pid && child.exitCode === null) process.kill(-child.pid, "SIGINT");
+    await exited;
   }
   await vi.waitFor(
     async () => expect([await isListening(port), await isListening(gatewayPort)]).toEqual([false, false]),

@@ -16,23 +16,23 @@ export async function startWorker(
   env: Record<string, string>,
   folder = "apps/worker",
 ): Promise<RunningWorker> {
-  const home = new URL(`${folder}/`, ROOT);
-  const bundle = await readFile(new URL("dist/index.js", home), "utf8").catch(() => {
+  const projectUrl = new URL(`${folder}/`, ROOT);
+  const bundle = await readFile(new URL("dist/index.js", projectUrl), "utf8").catch(() => {
     throw new Error(`${folder} is not built: npm test -- apps builds it`);
   });
-  const { assets } = await readConfig(home);
+  const { assets } = await readConfig(projectUrl);
   return startWorkerd({
     schedulable: true,
     name: "holdfast",
     modules: new Map([["index.js", bundle]]),
-    compatibility: await deployedCompatibility(home),
+    compatibility: await deployedCompatibility(projectUrl),
     // Request logs would drown out the test output.
     env: { HOLDFAST_LOGS: "off", ...env },
     ...(assets && {
       assets: {
         binding: assets.binding,
         files: {
-          directory: fileURLToPath(new URL(assets.directory, home)),
+          directory: fileURLToPath(new URL(assets.directory, projectUrl)),
           htmlHandling: assets.html_handling,
           runWorkerFirst: assets.run_worker_first,
         },
@@ -43,16 +43,16 @@ export async function startWorker(
 
 /** Read from wrangler.jsonc, so that tests use the deployed settings. */
 export async function deployedCompatibility(
-  home: URL = new URL("apps/worker/", ROOT),
+  projectUrl: URL = new URL("apps/worker/", ROOT),
 ): Promise<Compatibility> {
-  const config = await readConfig(home);
+  const config = await readConfig(projectUrl);
   return {
     compatibilityDate: config.compatibility_date,
     compatibilityFlags: config.compatibility_flags,
   };
 }
 
-async function readConfig(home: URL) {
-  const text = await readFile(new URL("wrangler.jsonc", home), "utf8");
+async function readConfig(projectUrl: URL) {
+  const text = await readFile(new URL("wrangler.jsonc", projectUrl), "utf8");
   return JSON.parse(text.replace(/^\s*\/\/.*$/gm, ""));
 }

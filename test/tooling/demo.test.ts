@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Client, runContest } from "../../scripts/start/demo.ts";
-import { faultsOf } from "../../scripts/start/report.ts";
+import { type Client, runContentionDemo } from "../../scripts/start/demo.ts";
+import { findProblems } from "../../scripts/start/report.ts";
 
 const meter = {
   read: async () => ({ requests: 12, commands: 12, billedCommands: 60, bytesIn: 0, bytesOut: 0 }),
@@ -16,13 +16,13 @@ const clients = (withLock: Client["withLock"]): Client[] =>
   }));
 
 const compete = (withLock: Client["withLock"]) =>
-  runContest(clients(withLock), meter, AbortSignal.timeout(10_000), () => {});
+  runContentionDemo(clients(withLock), meter, AbortSignal.timeout(10_000), () => {});
 
 describe("the lock contention demo in npm start", () => {
   it("reports concurrent holders and lost updates if the lock isn't exclusive", async () => {
     let fence = 0;
     const result = await compete((_lock, _signal, work) => work(++fence));
-    expect(faultsOf(result)).toEqual([
+    expect(findProblems(result)).toEqual([
       expect.stringMatching(/^two clients held the lock concurrently [1-9]/),
       expect.stringMatching(/^the counter shows [1-5] instead of 6$/),
     ]);
@@ -34,7 +34,7 @@ describe("the lock contention demo in npm start", () => {
       last = last.then(() => work(7));
       return last;
     });
-    expect(faultsOf(result)).toEqual(["a fencing token did not increase"]);
+    expect(findProblems(result)).toEqual(["a fencing token did not increase"]);
   });
 
   it("rejects with a failed client's error and stops the other clients", async () => {

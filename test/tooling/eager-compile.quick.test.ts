@@ -1,6 +1,6 @@
 import { rolldown } from "rolldown";
 import { expect, it } from "vitest";
-import { compiledAtLoad } from "../../scripts/package/eager-compile.ts";
+import { eagerCompile } from "../../scripts/package/eager-compile.ts";
 
 /** Covers every function form and what a rewrite could break: hoisting, `this`, `super`, and names. */
 const SOURCE = `
@@ -26,7 +26,7 @@ export async function run(): Promise<unknown[]> {
 
 async function build(path: string): Promise<string> {
   const source = { name: "source", resolveId: (id: string) => id, load: () => SOURCE };
-  const bundle = await rolldown({ input: path, plugins: [source, compiledAtLoad] });
+  const bundle = await rolldown({ input: path, plugins: [source, eagerCompile] });
   const { output } = await bundle.generate({ format: "esm" });
   await bundle.close();
   return output[0].code;
@@ -36,7 +36,7 @@ async function run(code: string): Promise<unknown> {
   return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).run();
 }
 
-it("compiledAtLoad parenthesizes functions only in selected modules, without changing their behavior", async () => {
+it("eagerCompile parenthesizes functions only in selected modules, without changing their behavior", async () => {
   const [marked, plain] = [await build("/packages/sdk/once/a.ts"), await build("/packages/sdk/client/a.ts")];
   for (const form of [
     "run = (async function",

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { bringRedisServer } from "../../scripts/installers/redis-server.ts";
+import { installRedisServer } from "../../scripts/installers/redis-server.ts";
 
 // Tests `npm start` and `npm test` on a machine without Redis or a conda-forge installer.
 
@@ -20,20 +20,20 @@ function useBareMachine(programs: readonly string[]): string {
 }
 
 it.runIf(existsSync("/usr/bin/apt-get"))(
-  "bringRedisServer unpacks Debian's Redis into node_modules if conda isn't available",
+  "installRedisServer unpacks Debian's Redis into node_modules if conda isn't available",
   { timeout: 300_000 },
   () => {
     const modules = useBareMachine(
       readdirSync("/usr/bin").filter((name) => !/redis|valkey|mamba|conda/.test(name)),
     );
-    bringRedisServer(modules);
+    installRedisServer(modules);
     const version = execFileSync(join(modules, ".bin/redis-server"), ["--version"], { encoding: "utf8" });
     expect(version).toMatch(/^Redis server v=/);
   },
 );
 
-it("bringRedisServer throws an error naming micromamba and apt-get if neither is installed", () => {
-  expect(() => bringRedisServer(useBareMachine([]))).toThrow(
+it("installRedisServer throws an error naming micromamba and apt-get if neither is installed", () => {
+  expect(() => installRedisServer(useBareMachine([]))).toThrow(
     /micromamba was not found.*apt-get was not found/,
   );
 });

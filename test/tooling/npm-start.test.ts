@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { npmNodeFile } from "../runtimes/npm-node.ts";
 import { descendants, isListening } from "../support/processes.ts";
-import { freshClone, startRun, withNode } from "./start-run.ts";
+import { envWithNode, freshClone, startRun } from "./start-run.ts";
 
 const LIMIT_MS = 120_000;
 const FIRST_GRANT = "   1  ";
@@ -29,12 +29,12 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
 
   it("installs dependencies, runs the lock demo, prints working example commands, and exits cleanly on Ctrl-C", async () => {
     await using run = await startRun([], clone);
-    const terminal = { cwd: clone.folder, env: withNode(node), timeout: 30_000 };
+    const terminal = { cwd: clone.folder, env: envWithNode(node), timeout: 30_000 };
     const paste = async (command: string) =>
       (await promisify(execFile)("bash", ["-c", command], terminal)).stdout;
     // Installing and building get a separate timeout.
-    await run.says("Starting");
-    await run.says("Press Ctrl-C to stop everything.");
+    await run.waitForOutput("Starting");
+    await run.waitForOutput("Press Ctrl-C to stop everything.");
     const output = run.output();
     expect(output.match(/^ +\d+ {2}(http|sdk)-\d+ +\d{16} +[\d,]+ ms +[\d,]+ ms$/gm)).toHaveLength(40);
     for (const line of [
@@ -77,7 +77,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     ["the newest Node", process.execPath],
   ])("exits with code 0 after the demo if --once is passed, on %s", async (_, node) => {
     await using run = await startRun(["--once"], { ...clone, node });
-    await run.says(FIRST_GRANT);
+    await run.waitForOutput(FIRST_GRANT);
     await run.endsWith(0);
     await run.expectNothingLeft();
   });
@@ -88,7 +88,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     ["SIGHUP", "during the demo", FIRST_GRANT],
   ] as const)("exits with code 130 and leaves nothing running after %s %s", async (signal, _when, moment) => {
     await using run = await startRun([], clone);
-    await run.says(moment);
+    await run.waitForOutput(moment);
     run.signalGroup(signal);
     await run.endsWith(130);
     expect(run.output()).not.toMatch(/did not|failed|error/i);
@@ -97,7 +97,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
 
   it("leaves nothing running after SIGKILL", async () => {
     await using run = await startRun([], clone);
-    await run.says(FIRST_GRANT);
+    await run.waitForOutput(FIRST_GRANT);
     process.kill(run.pid, "SIGKILL");
     await run.endsWith("SIGKILL");
     await run.expectNothingLeft();

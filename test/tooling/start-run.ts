@@ -9,10 +9,10 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { descendants, isListening, type Process, runningProcesses } from "../support/processes.ts";
 
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
-const GONE = { timeout: 15_000, interval: 50 };
+const EXIT_WAIT_OPTIONS = { timeout: 15_000, interval: 50 };
 
 /** An environment that uses the given Node instead of the workspace's. */
-export const withNode = (node: string): NodeJS.ProcessEnv => ({
+export const envWithNode = (node: string): NodeJS.ProcessEnv => ({
   ...process.env,
   PATH: `${dirname(node)}:${process.env.PATH}`,
   NO_COLOR: "1",
@@ -31,7 +31,7 @@ export async function startRun(
   const child = spawn(
     node,
     ["scripts/start.mjs", "--port", `${gatewayPort}`, "--worker-port", `${workerPort}`, ...args],
-    { cwd: folder, detached: true, stdio: ["ignore", "pipe", "pipe"], env: withNode(node) },
+    { cwd: folder, detached: true, stdio: ["ignore", "pipe", "pipe"], env: envWithNode(node) },
   );
   let output = "";
   for (const stream of [child.stdout, child.stderr])
@@ -40,12 +40,12 @@ export async function startRun(
     });
   const closed = once(child, "close");
   const pid = child.pid ?? Number.NaN;
-  let seen: Process[] = [];
+  let knownDescendants: Process[] = [];
   // Finds known descendants, plus newer processes that share the group or mention the Worker's port.
-  const left = () =>
+  const remainingProcesses = () =>
     runningProcesses().filter(
       (running) =>
-        seen.some(({ pid, command }) => pid === running.pid && command === running.command) ||
+        knownDescendants.some(({ pid, command }) => pid === running.pid && command === running.command) ||
         running.group === pid ||
         new RegExp(`\\b${workerPort}\\b`).test(running.command),
     );
@@ -55,17 +55,17 @@ export async function startRun(
     workerPort,
     output: () => output,
     /** Waits until the output contains `text`, then records the descendant processes for `expectNothingLeft`. */
-    says: async (text: string) => {
-      const isOver = () => output.includes(text) || hasEnded(child);
-      await vi.waitUntil(isOver, { timeout: 90_000, interval: 20 }).catch(() => {});
+    waitForOutput: async (text: string) => {
+      const isDone = () => output.includes(text) || hasExited(child);
+      await vi.waitUntil(isDone, { timeout: 90_000, interval: 20 }).catch(() => {});
       expect(output).toContain(text);
-      seen = descendants(pid);
+      knownDescendants = descendants(pid);
     },
     /** Sends a signal to the whole group, as the terminal does on Ctrl-C. */
     signalGroup: (signal: NodeJS.Signals) => process.kill(-pid, signal),
     /** Waits for the process to exit with this code or signal. */
     endsWith: async (outcome: number | NodeJS.Signals) => {
-      await vi.waitFor(() => expect(hasEnded(child), `still runs; it said:\n${output}`).toBe(true), {
+      await vi.waitFor(() => expect(hasExited(child), `still runs; it said:\n${output}`).toBe(true), {
         timeout: 60_000,
         interval: 20,
       });
@@ -74,24 +74,24 @@ export async function startRun(
     },
     /** Waits until all processes exit and the ports close. */
     expectNothingLeft: async () => {
-      await vi.waitFor(() => expect(left()).toEqual([]), GONE);
+      await vi.waitFor(() => expect(remainingProcesses()).toEqual([]), EXIT_WAIT_OPTIONS);
       for (const port of [gatewayPort, workerPort])
-        await vi.waitFor(async () => expect(await isListening(port)).toBe(false), GONE);
+        await vi.waitFor(async () => expect(await isListening(port)).toBe(false), EXIT_WAIT_OPTIONS);
     },
     // Kill any processes left by a failed test.
     [Symbol.asyncDispose]: async () => {
-      if (!hasEnded(child)) seen = descendants(pid);
-      for (const { pid } of left()) endQuietly(pid);
+      if (!hasExited(child)) knownDescendants = descendants(pid);
+      for (const { pid } of remainingProcesses()) killQuietly(pid);
       await closed;
     },
   };
 }
 
-function hasEnded(child: ChildProcess): boolean {
+function hasExited(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null;
 }
 
-function endQuietly(pid: number): void {
+function killQuietly(pid: number): void {
   try {
     process.kill(pid, "SIGKILL");
   } catch {}
@@ -103,12 +103,14 @@ function endQuietly(pid: number): void {
  */
 export function freshClone(ignored: readonly string[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-clone-"));
-  const listed = execFileSync("git", ["ls-files", "-co", "--exclude-standard"], {
+  const fileList = execFileSync("git", ["ls-files", "-co", "--exclude-standard"], {
     cwd: ROOT,
     encoding: "utf8",
   });
-  for (const file of listed.trim().split("\n")) {
-    const isIgnored = ignored.some((one) => matchesGlob(file, one) || matchesGlob(file, `${one}/**`));
+  for (const file of fileList.trim().split("\n")) {
+    const isIgnored = ignored.some(
+      (pattern) => matchesGlob(file, pattern) || matchesGlob(file, `${pattern}/**`),
+    );
     if (!isIgnored && existsSync(join(ROOT, file))) cpSync(join(ROOT, file), join(folder, file));
   }
   return { folder, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };

@@ -2,10 +2,10 @@ import { expect, it, vi } from "vitest";
 import { type FaultyFetch, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
-import { PATIENCE } from "../core/waiting/queue.ts";
+import { WAIT_OPTIONS } from "../core/waiting/queue.ts";
 import { type Gate, gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { ask, hold, isFree, look } from "./requests.ts";
+import { hold, isFree, queryModes, requestLock } from "./requests.ts";
 
 // A manager's calls must take effect in order, even though concurrent requests can be reordered. These tests delay one
 // request long enough for the next to overtake it.
@@ -20,11 +20,11 @@ onEveryEngine("LockManager with delayed or lost messages", (f) => {
       const held = await hold(manager, name);
       const stop = new AbortController();
       network.fail({ action, delayMs: LATE_MS });
-      const waiting = ask(manager, name, { signal: stop.signal });
+      const waiting = requestLock(manager, name, { signal: stop.signal });
       await vi.waitFor(() => expect(network.requests.at(-1)?.faults).toEqual([action]), { interval: 1 });
       stop.abort("changed my mind");
       await expect(waiting.done).rejects.toBe("changed my mind");
-      expect(await look(manager, name)).toEqual({ held: ["exclusive"], pending: [] });
+      expect(await queryModes(manager, name)).toEqual({ held: ["exclusive"], pending: [] });
       held.release();
       await held.done;
       expect(await isFree(manager, name)).toBe(true);
@@ -37,7 +37,7 @@ onEveryEngine("LockManager with delayed or lost messages", (f) => {
     const name = f.name();
     const stop = new AbortController();
     network.fail({ action: "delay-reply", delayMs: LATE_MS });
-    const granted = ask(manager, name, { signal: stop.signal });
+    const granted = requestLock(manager, name, { signal: stop.signal });
     await vi.waitFor(() => expect(network.requests).toHaveLength(1), { interval: 1 });
     stop.abort();
     await expect(granted.done).rejects.toThrow();
@@ -48,8 +48,8 @@ onEveryEngine("LockManager with delayed or lost messages", (f) => {
   it("a request aborted before it's sent never reaches the store", async () => {
     const { manager, network } = await warm(f);
     const stop = new AbortController();
-    const first = ask(manager, f.name());
-    const second = ask(manager, f.name(), { signal: stop.signal });
+    const first = requestLock(manager, f.name());
+    const second = requestLock(manager, f.name(), { signal: stop.signal });
     stop.abort();
     (await first.granted).release();
     await first.done;
@@ -71,7 +71,10 @@ onEveryEngine("LockManager with delayed or lost messages", (f) => {
     await held.until;
     const stealer = await hold(manager, name, { steal: true });
     told.open();
-    await vi.waitFor(async () => expect((await look(manager, name)).pending).toHaveLength(1), PATIENCE);
+    await vi.waitFor(
+      async () => expect((await queryModes(manager, name)).pending).toHaveLength(1),
+      WAIT_OPTIONS,
+    );
     expect(lost).toEqual([]);
     stealer.release("kept");
     expect(await stealer.done).toBe("kept");
@@ -119,7 +122,7 @@ async function warm(
   const manager = createLockManager(f.client({ store, namespace: f.name() }).locks);
   const name = f.name();
   const held = await hold(manager, name);
-  const waiting = ask(manager, name);
+  const waiting = requestLock(manager, name);
   await manager.query();
   held.release();
   (await waiting.granted).release();

@@ -3,9 +3,9 @@ import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
-import { PATIENCE } from "../core/waiting/queue.ts";
+import { WAIT_OPTIONS } from "../core/waiting/queue.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { look } from "./requests.ts";
+import { queryModes } from "./requests.ts";
 
 // Runs random call sequences over a network that delays, duplicates, and drops messages. The manager must match the
 // specification's algorithms on every call.
@@ -184,10 +184,10 @@ onEveryEngine("LockManager compared with a model of the Web Locks specification"
             if (one.type === "release") await Promise.resolve();
           }
           for (const name of names)
-            expect(sorted(await look(manager, name))).toEqual(sorted(model.snapshot(name)));
+            expect(sorted(await queryModes(manager, name))).toEqual(sorted(model.snapshot(name)));
           await vi.waitFor(
             () => expect(asked.map(({ fate }) => fate)).toEqual(model.entries.map(({ fate }) => fate)),
-            PATIENCE,
+            WAIT_OPTIONS,
           );
         }
         for (const one of asked) one.release();

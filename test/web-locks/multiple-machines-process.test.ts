@@ -6,9 +6,9 @@ import {
   type Lock as FencedLock,
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
-import { PATIENCE } from "../core/waiting/queue.ts";
+import { WAIT_OPTIONS } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { ask, hold, isFree, look } from "./requests.ts";
+import { hold, isFree, queryModes, requestLock } from "./requests.ts";
 
 // Cases that can't occur in a single browser: holders on other machines that crash, disconnect, or have their lock
 // stolen.
@@ -38,7 +38,7 @@ onEveryEngine("lock managers on several machines", (f) => {
       await new Promise((resolve) => signal.addEventListener("abort", resolve));
       return "too late";
     });
-    await vi.waitFor(() => expect(signals).toHaveLength(1), PATIENCE);
+    await vi.waitFor(() => expect(signals).toHaveLength(1), WAIT_OPTIONS);
     const stealer = await hold(machine().manager, name, { steal: true });
     await clock.advance(TURN_MS);
     const error = await done.catch((error) => error);
@@ -64,14 +64,14 @@ onEveryEngine("lock managers on several machines", (f) => {
     const name = fresh();
     const { manager, network } = machine();
     const [held, operator] = [await hold(machine().manager, name), machine().locks];
-    const waiting = ask(manager, name);
+    const waiting = requestLock(manager, name);
     await manager.query();
     network.fail({ action: "delay-reply", delayMs: 300 });
-    const stealer = ask(manager, name, { steal: true });
+    const stealer = requestLock(manager, name, { steal: true });
     await vi.waitFor(
       async () =>
         expect((await operator.inspect(name)).lastFence).toBeGreaterThan((held.lock as FencedLock).fence),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
     await operator.forceRelease(name);
     const next = await waiting.granted;
@@ -85,7 +85,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     const name = fresh();
     const dead = machine({ ttlMs: 300 });
     const held = await hold(dead.manager, name);
-    const waiting = ask(machine().manager, name);
+    const waiting = requestLock(machine().manager, name);
     dead.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     (await waiting.granted).release("mine now");
     expect(await waiting.done).toBe("mine now");
@@ -101,7 +101,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     for (const renewals of [1, 2]) {
       await clock.advance(TURN_MS);
       const extended = () => events.filter(({ type }) => type === "extended");
-      await vi.waitFor(() => expect(extended()).toHaveLength(renewals), PATIENCE);
+      await vi.waitFor(() => expect(extended()).toHaveLength(renewals), WAIT_OPTIONS);
     }
     await clock.advance(2 * TURN_MS);
     await expect(held.done).rejects.toMatchObject({ ...abortError, cause: { reason: "max-hold" } });
@@ -113,7 +113,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     const [one, two] = [machine({ clientId: "tab 1" }).manager, machine().manager];
     const held = await hold(one, name, { mode: "shared" });
     const also = await hold(two, name, { mode: "shared" });
-    const waiting = ask(one, name);
+    const waiting = requestLock(one, name);
     await one.query();
     const snapshot = await machine().manager.query();
     const uuid = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
@@ -167,10 +167,10 @@ onEveryEngine("lock managers on several machines", (f) => {
     expect(network.requests).toHaveLength(2);
 
     const held = await hold(machine().manager, name);
-    const waiting = [ask(manager, name), ask(manager, name)];
+    const waiting = [requestLock(manager, name), requestLock(manager, name)];
     await vi.waitFor(
-      async () => expect((await look(machine().manager, name)).pending).toHaveLength(2),
-      PATIENCE,
+      async () => expect((await queryModes(machine().manager, name)).pending).toHaveLength(2),
+      WAIT_OPTIONS,
     );
     network.clear();
     held.release();

@@ -1,21 +1,21 @@
 /** Resolves once the lock is acquired, and holds it until `release` is called. */
 export function hold(manager: LockManager, name: string, options?: LockOptions) {
-  return ask(manager, name, options).granted;
+  return requestLock(manager, name, options).granted;
 }
 
 /** Requests a lock without waiting. `done` is the request's promise, and `until` is the callback's. */
-export function ask(manager: LockManager, name: string, options: LockOptions = {}) {
+export function requestLock(manager: LockManager, name: string, options: LockOptions = {}) {
   const until = Promise.withResolvers<unknown>();
-  const given = Promise.withResolvers<Lock>();
+  const grant = Promise.withResolvers<Lock>();
   let called = false;
   const done: Promise<unknown> = manager.request(name, options, (lock) => {
     called = true;
-    if (lock) given.resolve(lock);
-    else given.reject(new Error("not available"));
+    if (lock) grant.resolve(lock);
+    else grant.reject(new Error("not available"));
     return lock ? until.promise : undefined;
   });
-  done.catch((error) => given.reject(error));
-  const granted = given.promise.then((lock) => ({
+  done.catch((error) => grant.reject(error));
+  const granted = grant.promise.then((lock) => ({
     lock,
     done,
     until: until.promise,
@@ -27,7 +27,7 @@ export function ask(manager: LockManager, name: string, options: LockOptions = {
 }
 
 /** Returns the modes of the held and the pending locks with this name. */
-export async function look(
+export async function queryModes(
   manager: LockManager,
   name: string,
 ): Promise<{ held: string[]; pending: string[] }> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { ask, hold, isFree } from "./requests.ts";
+import { hold, isFree, requestLock } from "./requests.ts";
 
 // Tests conformance to w3c.github.io/web-locks. model.test.ts covers the algorithms.
 
@@ -163,11 +163,11 @@ onEveryEngine("the Web Locks specification", (f) => {
     await expect(newManager().request(name, { signal: aborted }, never)).rejects.toBe(aborted.reason);
     for (const reason of [undefined, "a text", null]) {
       const stop = new AbortController();
-      const waiting = ask(newManager(), name, { signal: stop.signal });
+      const waiting = requestLock(newManager(), name, { signal: stop.signal });
       stop.abort(reason);
       await expect(waiting.done).rejects.toBe(stop.signal.reason);
     }
-    const late = ask(newManager(), name, { signal: AbortSignal.timeout(20) });
+    const late = requestLock(newManager(), name, { signal: AbortSignal.timeout(20) });
     await expect(late.done).rejects.toMatchObject({ name: "TimeoutError" });
     held.release();
     await held.done;

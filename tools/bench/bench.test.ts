@@ -2,18 +2,18 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, quantile, type Row } from "./bench.ts";
-import { costPerItem, WORKS, type Work } from "./growth.ts";
+import { costPerItem, WORKLOADS, type Workload } from "./growth.ts";
 import { type Network, startNetwork } from "./network.ts";
 import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/libraries.ts";
 import { holdfast, holdfastPolling } from "./peers/peer.ts";
-import { contention, inversions } from "./scenarios/contention.ts";
-import { CONTENDED, FREE } from "./scenarios/cost.ts";
+import { contention, inversionPercent } from "./scenarios/contention.ts";
+import { CONTENDED_WORKLOADS, UNCONTENDED_WORKLOADS } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
 import { streamMemory } from "./scenarios/stream-memory.ts";
 import { streamCpu } from "./scenarios/streams.ts";
-import { tables, tablesWithSpread } from "./table.ts";
+import { formatTables, tablesWithSpread } from "./table.ts";
 
 const tcp = redisServerPath() !== null;
 const engine = tcp ? "redis-server" : "embedded";
@@ -79,11 +79,14 @@ describe("a single run of each benchmark scenario", () => {
     expect(value(rows, "told after the expiry", upstashLock().name)).toBeNull();
   });
 
-  it.each([...FREE, ...CONTENDED])("counts the requests and billed commands for $what", async (work) => {
-    const rows = await rowsOf((bench) => costPerItem(bench, "cost", [3], [work]));
-    expect(value(rows, "requests", `${work.what}: 3`)).toBeGreaterThanOrEqual(1);
-    expect(value(rows, "billed", `${work.what}: 3`)).toBeGreaterThan(1);
-  });
+  it.each([...UNCONTENDED_WORKLOADS, ...CONTENDED_WORKLOADS])(
+    "counts the requests and billed commands for $what",
+    async (work) => {
+      const rows = await rowsOf((bench) => costPerItem(bench, "cost", [3], [work]));
+      expect(value(rows, "requests", `${work.what}: 3`)).toBeGreaterThanOrEqual(1);
+      expect(value(rows, "billed", `${work.what}: 3`)).toBeGreaterThan(1);
+    },
+  );
 
   it.runIf(tcp)(
     "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
@@ -94,8 +97,8 @@ describe("a single run of each benchmark scenario", () => {
     },
   );
 
-  it.each(WORKS)("measures the cost of $what with 2 and 4 items", async (work) => {
-    const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Work;
+  it.each(WORKLOADS)("measures the cost of $what with 2 and 4 items", async (work) => {
+    const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Workload;
     const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [quick]));
     expect([...new Set(rows.map(({ peer }) => peer))]).toEqual([`${work.what}: 2`, `${work.what}: 4`]);
     for (const row of rows) expect(row.median, row.metric).toBeGreaterThanOrEqual(0);
@@ -144,14 +147,14 @@ describe("benchmark statistics and reports", () => {
     expect(quantile([], 0.5)).toBeNaN();
   });
 
-  it("inversions returns the percentage of waiter pairs granted out of arrival order", () => {
+  it("inversionPercent returns the percentage of waiter pairs granted out of arrival order", () => {
     const arrived = ["a", "b", "c", "d"];
-    expect(inversions(arrived, ["a", "b", "c", "d"])).toBe(0);
-    expect(inversions(arrived, ["d", "c", "b", "a"])).toBe(100);
-    expect(inversions(arrived, ["b", "a", "c", "d"])).toBeCloseTo(100 / 6);
+    expect(inversionPercent(arrived, ["a", "b", "c", "d"])).toBe(0);
+    expect(inversionPercent(arrived, ["d", "c", "b", "a"])).toBe(100);
+    expect(inversionPercent(arrived, ["b", "a", "c", "d"])).toBeCloseTo(100 / 6);
   });
 
-  it("tables have a row per library and a column per metric", () => {
+  it("formatTables prints a row per library and a column per metric", () => {
     const row = (peer: string, median: number | null): Row => ({
       scenario: "uncontended pair",
       rttMs: 0,
@@ -164,8 +167,8 @@ describe("benchmark statistics and reports", () => {
       runs: 1,
     });
     const rows = [row("holdfast", 3), row("other", null), row("third", 2)];
-    expect(tables(rows)).toContain("### uncontended pair\n");
-    expect(tables(rows)).toMatch(/\| other +\| +never \|/);
+    expect(formatTables(rows)).toContain("### uncontended pair\n");
+    expect(formatTables(rows)).toMatch(/\| other +\| +never \|/);
     expect(tablesWithSpread([{ ...row("holdfast", 3), min: 2, max: 5 }])).toContain(" 3 (2–5) |");
   });
 

@@ -10,63 +10,63 @@ export interface Bench {
   progress(text: string): void;
 }
 
-let names = 0;
+let nameCount = 0;
 
 /** Returns an unused, fixed-length lock name. */
 export function newName(): string {
-  return `bench:${String(++names).padStart(6, "0")}`;
+  return `bench:${String(++nameCount).padStart(6, "0")}`;
 }
 
 /** Returns a random marker, like an attempt ID, that identifies one acquisition's requests. */
-export function newMark(): string {
+export function newMarker(): string {
   return `waiter-${randomBytes(16).toString("hex")}`;
 }
 
-export const MARKS = "waiter-[0-9a-f]{32}";
+export const MARKER_PATTERN = "waiter-[0-9a-f]{32}";
 
 /** Records a value from one run. See {@link Measurements.add}. */
-export type Add = (metric: string, unit: string, value: number) => void;
+export type AddMetric = (metric: string, unit: string, value: number) => void;
 
 /** Logs the start of a measurement. @returns a function that records its values. */
-export function begin(
+export function beginMeasurement(
   { measurements, progress }: Pick<Bench, "measurements" | "progress">,
   scenario: string,
   peer = "holdfast",
   rttMs = 0,
-): Add {
+): AddMetric {
   progress(`${scenario}, RTT ${rttMs}: ${peer}`);
   return (metric, unit, value) => measurements.add({ scenario, rttMs, peer }, metric, unit, value);
 }
 
 /** The libraries that support the current engine. */
-function reachable({ network }: Bench, peers: readonly Peer[]): Peer[] {
+function supportedPeers({ network }: Bench, peers: readonly Peer[]): Peer[] {
   return peers.filter((peer) => !peer.tcp || network.tcpPort !== undefined);
 }
 
 /** Interleaves the libraries' runs so that a temporary slowdown affects them all. */
-export async function inTurns<P>(
+export async function runInterleaved<P>(
   runs: number,
   peers: readonly P[],
-  once: (peer: P) => Promise<void>,
+  runOnce: (peer: P) => Promise<void>,
 ): Promise<void> {
-  for (let run = 0; run < runs; run++) for (const peer of peers) await once(peer);
+  for (let run = 0; run < runs; run++) for (const peer of peers) await runOnce(peer);
 }
 
 /** Measures the libraries in interleaved runs, each with new clients. */
-export async function compare(
+export async function comparePeers(
   bench: Bench,
   scenario: string,
   { rttMs, count = 1 }: { readonly rttMs: number; readonly count?: number },
   peers: readonly Peer[],
-  once: (clients: readonly [PeerClient, ...PeerClient[]], add: Add, peer: Peer) => Promise<void>,
+  runOnce: (clients: readonly [PeerClient, ...PeerClient[]], add: AddMetric, peer: Peer) => Promise<void>,
 ): Promise<void> {
   await bench.network.call("setRtt", rttMs);
-  await inTurns(bench.runs, reachable(bench, peers), async (peer) => {
-    const add = begin(bench, scenario, peer.name, rttMs);
+  await runInterleaved(bench.runs, supportedPeers(bench, peers), async (peer) => {
+    const add = beginMeasurement(bench, scenario, peer.name, rttMs);
     const connect = () => peer.connect(bench.network);
     const clients = await Promise.all([connect(), ...Array.from({ length: count - 1 }, connect)]);
     try {
-      await once(clients, add, peer);
+      await runOnce(clients, add, peer);
     } finally {
       for (const client of clients) await client.close();
     }
@@ -86,17 +86,17 @@ export interface Row {
   readonly runs: number;
 }
 
-type Subject = Pick<Row, "scenario" | "rttMs" | "peer">;
+type MeasurementKey = Pick<Row, "scenario" | "rttMs" | "peer">;
 
 export type Measurements = ReturnType<typeof createMeasurements>;
 
 /** Collects one value per run and metric. */
 export function createMeasurements() {
-  type Measured = Omit<Row, "median" | "min" | "max" | "runs">;
-  const collected = new Map<string, { row: Measured; values: number[] }>();
+  type RowLabels = Omit<Row, "median" | "min" | "max" | "runs">;
+  const collected = new Map<string, { row: RowLabels; values: number[] }>();
   return {
     /** `Infinity` means the event never happened. `NaN` means the run had no sample, and is ignored. */
-    add({ scenario, rttMs, peer }: Subject, metric: string, unit: string, value: number): void {
+    add({ scenario, rttMs, peer }: MeasurementKey, metric: string, unit: string, value: number): void {
       if (Number.isNaN(value)) return;
       const key = JSON.stringify([scenario, rttMs, peer, metric]);
       const entry = collected.get(key) ?? { row: { scenario, rttMs, peer, metric, unit }, values: [] };
@@ -106,9 +106,9 @@ export function createMeasurements() {
     rows: (): Row[] =>
       [...collected.values()].map(({ row, values }) => ({
         ...row,
-        median: finite(quantile(values, 0.5)),
-        min: finite(Math.min(...values)),
-        max: finite(Math.max(...values)),
+        median: roundOrNull(quantile(values, 0.5)),
+        min: roundOrNull(Math.min(...values)),
+        max: roundOrNull(Math.max(...values)),
         runs: values.length,
       })),
   };
@@ -120,13 +120,13 @@ export function quantile(values: readonly number[], p: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * p) - 1)] ?? Number.NaN;
 }
 
-/** The duration of `work` in milliseconds. */
-export async function timed(work: () => Promise<unknown>): Promise<number> {
-  const started = performance.now();
-  await work();
-  return performance.now() - started;
+/** The duration of `fn` in milliseconds. */
+export async function measureMs(fn: () => Promise<unknown>): Promise<number> {
+  const startedAt = performance.now();
+  await fn();
+  return performance.now() - startedAt;
 }
 
-function finite(value: number): number | null {
+function roundOrNull(value: number): number | null {
   return Number.isFinite(value) ? Math.round(value * 1000) / 1000 : null;
 }

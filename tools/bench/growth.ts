@@ -3,7 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createLocks, type Lease, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { type Bench, begin, newName, timed } from "./bench.ts";
+import { type Bench, beginMeasurement, measureMs, newName } from "./bench.ts";
 import type { Network } from "./network.ts";
 
 /**
@@ -15,33 +15,33 @@ export async function costPerItem(
   bench: Bench,
   scenario: string,
   counts: readonly number[],
-  works: readonly Work[],
+  workloads: readonly Workload[],
   detail: "bill" | "all" = "all",
 ): Promise<void> {
   const { network } = bench;
   await network.call("setRtt", 0);
-  for (const { what, prepare } of works)
+  for (const { what, prepare } of workloads)
     for (const count of counts) {
-      const add = begin(bench, scenario, `${what}: ${count.toLocaleString("en")}`);
+      const add = beginMeasurement(bench, scenario, `${what}: ${count.toLocaleString("en")}`);
       const client = connect(network);
       await (await client.locks.acquire("bench:warm")).release();
-      const empty = await memory(network);
+      const memoryBefore = await readMemory(network);
       const { run, end } = await prepare(client, count);
       await network.call("resetMeter");
-      const tookMs = await timed(run);
+      const elapsedMs = await measureMs(run);
       const { requests, billedCommands } = await network.call("meter");
-      const full = await memory(network);
+      const memoryAfter = await readMemory(network);
       await end?.();
       add("requests", "requests", requests / count);
       add("billed", "commands", billedCommands / count);
       if (detail === "bill") continue;
-      add("time", "ms", tookMs / count);
-      add("memory of the client", "bytes", Math.max(full.client - empty.client, 0) / count);
-      add("memory of the server", "bytes", Math.max(full.server - empty.server, 0) / count);
+      add("time", "ms", elapsedMs / count);
+      add("memory of the client", "bytes", Math.max(memoryAfter.client - memoryBefore.client, 0) / count);
+      add("memory of the server", "bytes", Math.max(memoryAfter.server - memoryBefore.server, 0) / count);
     }
 }
 
-async function memory({ call }: Network): Promise<{ client: number; server: number }> {
+async function readMemory({ call }: Network): Promise<{ client: number; server: number }> {
   collectGarbage();
   const info = String(await call("command", "INFO", "memory"));
   return {
@@ -50,49 +50,50 @@ async function memory({ call }: Network): Promise<{ client: number; server: numb
   };
 }
 
-let collect: (() => void) | undefined;
+let gc: (() => void) | undefined;
 
 function collectGarbage(): void {
-  if (!collect) {
+  if (!gc) {
     setFlagsFromString("--expose-gc");
-    collect = runInNewContext("gc") as () => void;
+    gc = runInNewContext("gc") as () => void;
   }
-  collect();
+  gc();
 }
 
 export type Client = ReturnType<typeof connect>;
 
 function connect({ url, token }: Network) {
-  let open = 0;
-  const counting: typeof fetch = async (input, init) => {
-    open++;
+  let pendingRequests = 0;
+  const countingFetch: typeof fetch = async (input, init) => {
+    pendingRequests++;
     try {
       return await fetch(input, init);
     } finally {
-      open--;
+      pendingRequests--;
     }
   };
-  const store = restStore({ url, token, fetch: counting });
+  const store = restStore({ url, token, fetch: countingFetch });
   return {
     locks: createLocks({ store }),
     store,
     /** Waits until all of the client's requests complete, except the event stream. */
-    async quiet() {
+    async waitForIdle() {
       // A response may trigger another request, such as joining the queue after the first attempt.
-      for (let still = 0; still < 3; still = open === 0 ? still + 1 : 0) await sleep(1);
+      for (let idleTicks = 0; idleTicks < 3; idleTicks = pendingRequests === 0 ? idleTicks + 1 : 0)
+        await sleep(1);
     },
   };
 }
 
 /** A task with a variable number of items. */
-export interface Work {
+export interface Workload {
   /** The label in the table. */
   readonly what: string;
-  /** Unmeasured setup. `watchedMs` is how long idle items are observed. Default: 10 s. */
-  prepare(client: Client, count: number, watchedMs?: number): Promise<Prepared>;
+  /** Unmeasured setup. `observeMs` is how long idle items are observed. Default: 10 s. */
+  prepare(client: Client, count: number, observeMs?: number): Promise<PreparedWorkload>;
 }
 
-export interface Prepared {
+export interface PreparedWorkload {
   /** The measured part. Memory is read afterward. */
   run(): Promise<unknown>;
   /** Cleans up for the next task. */
@@ -100,34 +101,37 @@ export interface Prepared {
 }
 
 const HOUR_MS = 3_600_000;
-const LONG = { ttlMs: HOUR_MS, waitMs: HOUR_MS } as const;
-const WATCHED_MS = 10_000;
+const LONG_LEASE_OPTIONS = { ttlMs: HOUR_MS, waitMs: HOUR_MS } as const;
+const OBSERVE_MS = 10_000;
 /** Limits concurrent requests, because operating systems don't allow a connection for each of 10,000 waiters. */
-const AT_ONCE = 50;
+const CONCURRENCY = 50;
 
 /** Starts `count` waiters and resolves once all are queued. `wait` receives an index below 50. */
-export async function queueUp<T>(
-  { quiet }: Client,
+export async function enqueueWaiters<T>(
+  { waitForIdle }: Client,
   count: number,
-  wait: (lane: number) => Promise<T>,
+  wait: (index: number) => Promise<T>,
 ): Promise<Promise<T>[]> {
   const waiting: Promise<T>[] = [];
   while (waiting.length < count) {
-    const lanes = Math.min(AT_ONCE, count - waiting.length);
-    for (let lane = 0; lane < lanes; lane++) waiting.push(wait(lane));
-    await quiet();
+    const batchSize = Math.min(CONCURRENCY, count - waiting.length);
+    for (let index = 0; index < batchSize; index++) waiting.push(wait(index));
+    await waitForIdle();
   }
   return waiting;
 }
 
-export const WORKS: readonly Work[] = [
+export const WORKLOADS: readonly Workload[] = [
   {
     what: "names: taking each",
     async prepare({ locks }, count) {
       const leases: Lease[] = [];
       return {
-        run: () => each(newNames(count), async (name) => leases.push(await locks.acquire(name, LONG))),
-        end: () => each(leases, (lease) => lease.release()),
+        run: () =>
+          forEachConcurrently(newNames(count), async (name) =>
+            leases.push(await locks.acquire(name, LONG_LEASE_OPTIONS)),
+          ),
+        end: () => forEachConcurrently(leases, (lease) => lease.release()),
       };
     },
   },
@@ -135,7 +139,7 @@ export const WORKS: readonly Work[] = [
     what: "names: listing all",
     async prepare({ locks }, count) {
       const prefix = `${newName()}:`;
-      const leases = await takeAll(
+      const leases = await acquireEach(
         locks,
         newNames(count).map((name) => prefix + name),
       );
@@ -146,28 +150,34 @@ export const WORKS: readonly Work[] = [
             ({ cursor } = await locks.list({ prefix, limit: 1000, ...(cursor !== undefined && { cursor }) }));
           while (cursor !== undefined);
         },
-        end: () => each(leases, (lease) => lease.release()),
+        end: () => forEachConcurrently(leases, (lease) => lease.release()),
       };
     },
   },
-  waiters("waiters: 10 s without a change", (_, watchedMs) => sleep(watchedMs)),
-  waiters("waiters: all give up at once", (giveUp) => giveUp()),
+  waiterWorkload("waiters: 10 s without a change", (_, observeMs) => sleep(observeMs)),
+  waiterWorkload("waiters: all give up at once", (abortAll) => abortAll()),
   {
     what: "holders: permits of one semaphore",
     async prepare({ locks }, count) {
       const semaphore = locks.semaphore(newName(), { permits: count });
       const leases: Lease[] = [];
       return {
-        run: () => each(Array(count).fill(0), async () => leases.push(await semaphore.acquire(LONG))),
-        end: () => each(leases, (lease) => lease.release()),
+        run: () =>
+          forEachConcurrently(Array(count).fill(0), async () =>
+            leases.push(await semaphore.acquire(LONG_LEASE_OPTIONS)),
+          ),
+        end: () => forEachConcurrently(leases, (lease) => lease.release()),
       };
     },
   },
   {
     what: "leases: 10 s of renewing 30 s each",
-    async prepare({ locks }, count, watchedMs = WATCHED_MS) {
-      const leases = await takeAll(locks, newNames(count), { ttlMs: 30_000, renew: true });
-      return { run: () => sleep(watchedMs), end: () => each(leases, (lease) => lease.release()) };
+    async prepare({ locks }, count, observeMs = OBSERVE_MS) {
+      const leases = await acquireEach(locks, newNames(count), { ttlMs: 30_000, renew: true });
+      return {
+        run: () => sleep(observeMs),
+        end: () => forEachConcurrently(leases, (lease) => lease.release()),
+      };
     },
   },
   {
@@ -175,36 +185,36 @@ export const WORKS: readonly Work[] = [
     async prepare({ store }, count) {
       const cron = createCron({ store });
       const run = (job: string) => cron.run({ job, occurrence: "once" }, () => "done");
-      return { run: () => each(newNames(count), run) };
+      return { run: () => forEachConcurrently(newNames(count), run) };
     },
   },
 ];
 
 /** Waiters for one lock, sharing one client. */
-function waiters(
+function waiterWorkload(
   what: string,
-  run: (giveUp: () => Promise<unknown>, watchedMs: number) => Promise<unknown>,
-): Work {
+  run: (abortAll: () => Promise<unknown>, observeMs: number) => Promise<unknown>,
+): Workload {
   return {
     what,
-    async prepare(client, count, watchedMs = WATCHED_MS) {
+    async prepare(client, count, observeMs = OBSERVE_MS) {
       const { locks } = client;
       const name = newName();
-      const holder = await locks.acquire(name, LONG);
-      const callers: AbortController[] = [];
-      const waits = await queueUp(client, count, () => {
-        const caller = new AbortController();
-        callers.push(caller);
-        return locks.acquire(name, { ...LONG, signal: caller.signal }).catch(() => {});
+      const holder = await locks.acquire(name, LONG_LEASE_OPTIONS);
+      const controllers: AbortController[] = [];
+      const waits = await enqueueWaiters(client, count, () => {
+        const controller = new AbortController();
+        controllers.push(controller);
+        return locks.acquire(name, { ...LONG_LEASE_OPTIONS, signal: controller.signal }).catch(() => {});
       });
-      const giveUp = () => {
-        for (const caller of callers) caller.abort();
+      const abortAll = () => {
+        for (const controller of controllers) controller.abort();
         return Promise.all(waits);
       };
       return {
-        run: () => run(giveUp, watchedMs),
+        run: () => run(abortAll, observeMs),
         async end() {
-          await giveUp();
+          await abortAll();
           while ((await locks.inspect(name)).waiting > 0) await sleep(20);
           await holder.release();
         },
@@ -215,16 +225,18 @@ function waiters(
 
 export const newNames = (count: number): string[] => Array.from({ length: count }, newName);
 
-async function takeAll(locks: Locks, names: readonly string[], options = {}): Promise<Lease[]> {
+async function acquireEach(locks: Locks, names: readonly string[], options = {}): Promise<Lease[]> {
   const leases: Lease[] = [];
-  await each(names, async (name) => leases.push(await locks.acquire(name, { ...LONG, ...options })));
+  await forEachConcurrently(names, async (name) =>
+    leases.push(await locks.acquire(name, { ...LONG_LEASE_OPTIONS, ...options })),
+  );
   return leases;
 }
 
-async function each<T>(items: readonly T[], work: (item: T) => Promise<unknown>): Promise<void> {
-  const rest = items.values();
+async function forEachConcurrently<T>(items: readonly T[], fn: (item: T) => Promise<unknown>): Promise<void> {
+  const iterator = items.values();
   const worker = async () => {
-    for (const item of rest) await work(item);
+    for (const item of iterator) await fn(item);
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+  await Promise.all(Array.from({ length: CONCURRENCY }, worker));
 }

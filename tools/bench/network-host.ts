@@ -41,11 +41,11 @@ const calls = {
     gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY });
     proxy?.stall("both");
   },
-  /** Drops the response to the next request containing `mark`. */
-  async loseReplyTo(mark: string) {
+  /** Drops the response to the next request containing `marker`. */
+  async loseReplyTo(marker: string) {
     gateway.faults.inject({
       action: "drop-reply",
-      when: ({ commands }) => commands.flat().some((argument) => argument.includes(mark)),
+      when: ({ commands }) => commands.flat().some((argument) => argument.includes(marker)),
     });
   },
   async loseNextTcpReply() {
@@ -53,7 +53,7 @@ const calls = {
   },
   /** Records when each match of this pattern first arrives in a request. */
   async watchArrivals(pattern: string) {
-    const mark = new RegExp(pattern);
+    const markerPattern = new RegExp(pattern);
     arrivals = [];
     const seen = new Set<string>();
     gateway.faults.inject({
@@ -62,9 +62,9 @@ const calls = {
       // This only observes requests. It never matches, so nothing is delayed.
       when({ commands }) {
         for (const argument of commands.flat()) {
-          const found = mark.exec(argument)?.[0];
-          if (found !== undefined && !seen.has(found)) arrivals.push(found);
-          if (found !== undefined) seen.add(found);
+          const match = markerPattern.exec(argument)?.[0];
+          if (match !== undefined && !seen.has(match)) arrivals.push(match);
+          if (match !== undefined) seen.add(match);
         }
         return false;
       },

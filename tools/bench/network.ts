@@ -1,11 +1,11 @@
 import { type RedisServer, startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type Remote, startRemote } from "../../test/support/child-rpc.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-rpc.ts";
 import type { NetworkCalls } from "./network-host.ts";
 
 export type EngineName = "redis-server" | "embedded";
 
 /** A gateway, and TCP access to the same engine with the same delay. */
-export interface Network extends Pick<Remote<NetworkCalls>, "call">, AsyncDisposable {
+export interface Network extends Pick<RemoteProcess<NetworkCalls>, "call">, AsyncDisposable {
   /** The engine and its version. */
   readonly database: string;
   readonly url: string;
@@ -20,7 +20,7 @@ export async function startNetwork(engine: EngineName): Promise<Network> {
   await using stack = new AsyncDisposableStack();
   const redis = engine === "redis-server" ? stack.use(await startRedisServer()) : undefined;
   const { call } = stack.use(
-    await startRemote<NetworkCalls>(new URL("./network-host.ts", import.meta.url), "the gateway", {
+    await startRemoteProcess<NetworkCalls>(new URL("./network-host.ts", import.meta.url), "the gateway", {
       args: redis ? [redis.url] : [],
     }),
   );

@@ -3,14 +3,14 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
-import { conditions } from "../support/conditions.ts";
+import { describeConditions } from "../support/conditions.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, type Row } from "./bench.ts";
 import { objectCountTable } from "./durable-object/counts.ts";
 import { roundTripTables } from "./edge/round-trips.ts";
 import { type EngineName, startNetwork } from "./network.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
-import { tables, tablesWithSpread } from "./table.ts";
+import { formatTables, tablesWithSpread } from "./table.ts";
 
 // `npm run bench` compares lock libraries and writes bench/results.json.
 
@@ -27,25 +27,25 @@ const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   object: objectCountTable,
   "object-times": tablesWithSpread,
 };
-const BY_DEFAULT = Object.keys(DEFAULT_PARTS);
-const ON_REQUEST = Object.keys(PARTS).filter((name) => !BY_DEFAULT.includes(name));
+const DEFAULT_PART_NAMES = Object.keys(DEFAULT_PARTS);
+const OPTIONAL_PART_NAMES = Object.keys(PARTS).filter((name) => !DEFAULT_PART_NAMES.includes(name));
 const USAGE = `Usage: npm run bench -- [options]
 
   --only <parts>      only these parts, separated by commas
-                      default: ${BY_DEFAULT.join(", ")}
-                      others: ${ON_REQUEST.join(", ")}
+                      default: ${DEFAULT_PART_NAMES.join(", ")}
+                      others: ${OPTIONAL_PART_NAMES.join(", ")}
   --docs              also update the tables in docs/maintainers/benchmarks.md
   --engine <name>     redis-server (default), or embedded: the gateway's own Valkey, without the libraries that
                       need TCP, the marketplace and the server's CPU
   --help              this text
 `;
-const RESULTS = new URL("../../bench/results.json", import.meta.url);
-const PAGE = new URL("../../docs/maintainers/benchmarks.md", import.meta.url);
+const RESULTS_FILE = new URL("../../bench/results.json", import.meta.url);
+const DOCS_PAGE = new URL("../../docs/maintainers/benchmarks.md", import.meta.url);
 
 const { values } = parseArgs({
   options: {
     engine: { type: "string", default: "redis-server" },
-    only: { type: "string", default: BY_DEFAULT.join() },
+    only: { type: "string", default: DEFAULT_PART_NAMES.join() },
     docs: { type: "boolean", default: false },
     /** @deprecated Has no effect. A run takes about ten minutes. */
     quick: { type: "boolean" },
@@ -59,10 +59,10 @@ process.on("unhandledRejection", (reason) => {
 });
 
 const names = values.only.split(",").map((name) => name.trim());
-const mistake = mistakeIn(values.engine);
+const usageError = findUsageError(values.engine);
 if (values.help) process.stdout.write(USAGE);
-else if (mistake !== undefined) {
-  process.stderr.write(`${mistake}\n`);
+else if (usageError !== undefined) {
+  process.stderr.write(`${usageError}\n`);
   process.exitCode = 1;
 } else {
   await main(values.engine as EngineName);
@@ -70,7 +70,7 @@ else if (mistake !== undefined) {
   process.exit();
 }
 
-function mistakeIn(engine: string): string | undefined {
+function findUsageError(engine: string): string | undefined {
   const unknown = names.find((name) => !Object.hasOwn(PARTS, name));
   if (unknown !== undefined)
     return `--only: some of ${Object.keys(PARTS).join(", ")}, not ${JSON.stringify(unknown)}`;
@@ -82,7 +82,7 @@ function mistakeIn(engine: string): string | undefined {
 
 async function main(engine: EngineName): Promise<void> {
   const results: [name: string, rows: Row[]][] = [];
-  const show = process.stderr.isTTY;
+  const showProgress = process.stderr.isTTY;
   const commit = String(spawnSync("git", ["rev-parse", "--short", "HEAD"]).stdout).trim();
   let database: string;
   {
@@ -95,7 +95,7 @@ async function main(engine: EngineName): Promise<void> {
         network,
         measurements,
         runs: RUNS,
-        progress: (text) => process.stderr.write(show ? `\r\x1b[2K${text}` : ""),
+        progress: (text) => process.stderr.write(showProgress ? `\r\x1b[2K${text}` : ""),
       };
       await part(bench);
       bench.progress("");
@@ -106,22 +106,24 @@ async function main(engine: EngineName): Promise<void> {
   const warning = isBusy
     ? " **The machine was overloaded: times, and counts that depend on them, mean little.**"
     : "";
-  const run = `${database}, commit ${commit}. ${conditions()}.${warning}`;
-  const printed = results
+  const runInfo = `${database}, commit ${commit}. ${describeConditions()}.${warning}`;
+  const formattedTables = results
     .filter(([, rows]) => rows.length > 0)
-    .map(([name, rows]) => [name, (LAYOUTS[name] ?? tables)(rows)] as const);
-  mkdirSync(new URL(".", RESULTS), { recursive: true });
-  const all = results.flatMap(([, rows]) => rows);
-  writeFileSync(RESULTS, `${JSON.stringify(all, null, 2)}\n`);
+    .map(([name, rows]) => [name, (LAYOUTS[name] ?? formatTables)(rows)] as const);
+  mkdirSync(new URL(".", RESULTS_FILE), { recursive: true });
+  const allRows = results.flatMap(([, rows]) => rows);
+  writeFileSync(RESULTS_FILE, `${JSON.stringify(allRows, null, 2)}\n`);
   if (values.docs) {
     // Parts can be measured separately, so each records when it ran.
-    const measured = Object.fromEntries(printed.map(([name, text]) => [name, `${text}\n\n${run}`]));
-    writeFileSync(PAGE, withResults(readFileSync(PAGE, "utf8"), measured));
+    const sections = Object.fromEntries(
+      formattedTables.map(([name, text]) => [name, `${text}\n\n${runInfo}`]),
+    );
+    writeFileSync(DOCS_PAGE, withResults(readFileSync(DOCS_PAGE, "utf8"), sections));
   }
   process.stdout.write(`
-${run}
+${runInfo}
 All of it is in bench/results.json.
 
-${printed.map(([, text]) => text).join("\n\n")}
+${formattedTables.map(([, text]) => text).join("\n\n")}
 `);
 }

@@ -2,20 +2,23 @@ import { markdownTable } from "../support/markdown.ts";
 import type { Row } from "./bench.ts";
 
 /** Each scenario as a Markdown table, with a row per library and a column per metric. */
-export function tables(rows: readonly Row[], text: (row: Row | undefined) => string = cell): string {
+export function formatTables(
+  rows: readonly Row[],
+  formatValue: (row: Row | undefined) => string = formatCell,
+): string {
   const scenarios = Map.groupBy(rows, ({ scenario, rttMs }) =>
     rttMs > 0 ? `${scenario}, RTT ${rttMs} ms` : scenario,
   );
-  const titleOf = ({ metric, unit }: Row) => (NAMED.includes(unit) ? `${metric} (${unit})` : metric);
+  const titleOf = ({ metric, unit }: Row) => (LABELED_UNITS.includes(unit) ? `${metric} (${unit})` : metric);
   return [...scenarios]
-    .map(([title, own]) =>
-      section(
+    .map(([title, groupRows]) =>
+      formatSection(
         title,
-        grid(
-          own,
+        pivotTable(
+          groupRows,
           ({ peer }) => peer,
           titleOf,
-          ([row]) => text(row),
+          ([row]) => formatValue(row),
         ),
       ),
     )
@@ -23,44 +26,44 @@ export function tables(rows: readonly Row[], text: (row: Row | undefined) => str
 }
 
 /** Units that are not obvious from the metric's name. */
-const NAMED = ["ms", "µs", "%", "bytes", "MB", "per second", "1 = yes"];
+const LABELED_UNITS = ["ms", "µs", "%", "bytes", "MB", "per second", "1 = yes"];
 
-export const section = (title: string, table: string): string => `### ${title}\n\n${table}`;
+export const formatSection = (title: string, table: string): string => `### ${title}\n\n${table}`;
 
-/** Builds a table with a row per `down` value and a column per `across` value. */
-export function grid(
+/** Builds a table with a row per `rowLabelOf` value and a column per `columnLabelOf` value. */
+export function pivotTable(
   rows: readonly Row[],
-  down: (row: Row) => string,
-  across: (row: Row) => string,
-  text: (rows: readonly Row[]) => string = ([row]) => cell(row),
+  rowLabelOf: (row: Row) => string,
+  columnLabelOf: (row: Row) => string,
+  formatValue: (rows: readonly Row[]) => string = ([row]) => formatCell(row),
 ): string {
-  const columns = [...new Set(rows.map(across))];
+  const columns = [...new Set(rows.map(columnLabelOf))];
   return markdownTable(
     ["", ...columns],
-    [...Map.groupBy(rows, down)].map(([line, own]) => [
-      line,
-      ...columns.map((column) => text(own.filter((row) => across(row) === column))),
+    [...Map.groupBy(rows, rowLabelOf)].map(([rowLabel, groupRows]) => [
+      rowLabel,
+      ...columns.map((column) => formatValue(groupRows.filter((row) => columnLabelOf(row) === column))),
     ]),
   );
 }
 
-export function cell(row: Row | undefined): string {
+export function formatCell(row: Row | undefined): string {
   if (!row) return "–";
-  return row.median === null ? "never" : figure(row.median);
+  return row.median === null ? "never" : formatNumber(row.median);
 }
 
 /** Formats the median, plus the minimum and maximum if they differ. */
 function cellWithSpread(row: Row | undefined): string {
-  if (row?.min == null || row.max === null || row.min === row.max) return cell(row);
-  return `${cell(row)} (${figure(row.min)}–${figure(row.max)})`;
+  if (row?.min == null || row.max === null || row.min === row.max) return formatCell(row);
+  return `${formatCell(row)} (${formatNumber(row.min)}–${formatNumber(row.max)})`;
 }
 
-export const tablesWithSpread = (rows: readonly Row[]): string => tables(rows, cellWithSpread);
+export const tablesWithSpread = (rows: readonly Row[]): string => formatTables(rows, cellWithSpread);
 
 /** More than three digits would be noise. */
-function figure(value: number): string {
+function formatNumber(value: number): string {
   if (Number.isInteger(value)) return value.toLocaleString("en");
-  const size = Math.abs(value);
-  if (size >= 100) return Math.round(value).toLocaleString("en");
-  return value.toFixed(size >= 10 ? 1 : size >= 0.1 ? 2 : 4);
+  const magnitude = Math.abs(value);
+  if (magnitude >= 100) return Math.round(value).toLocaleString("en");
+  return value.toFixed(magnitude >= 10 ? 1 : magnitude >= 0.1 ? 2 : 4);
 }

@@ -3,20 +3,22 @@ import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 
 export const ROOT = new URL("../../", import.meta.url);
-export const read = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
+export const readPage = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
 
-/** Asserts that the matches of `form` equal `figures` in paragraphs containing `landmark`, a link or name. */
+/** Asserts that the matches of `pattern` equal `figures` in paragraphs containing `marker`, a link or name. */
 export async function expectFigures(
   page: string,
-  landmark: string,
-  form: RegExp,
+  marker: string,
+  pattern: RegExp,
   figures: readonly unknown[],
 ): Promise<void> {
-  let found = 0;
-  const measured = read(page)
+  let matchCount = 0;
+  const updatedPage = readPage(page)
     .split("\n\n")
-    .map((text) => (text.includes(landmark) ? text.replaceAll(form, () => String(figures[found++])) : text))
+    .map((text) =>
+      text.includes(marker) ? text.replaceAll(pattern, () => String(figures[matchCount++])) : text,
+    )
     .join("\n\n");
-  expect(found, `${page}: the number of figures ${form} beside ${landmark}`).toBe(figures.length);
-  await expect(measured).toMatchFileSnapshot(fileURLToPath(new URL(page, ROOT)));
+  expect(matchCount, `${page}: the number of figures ${pattern} beside ${marker}`).toBe(figures.length);
+  await expect(updatedPage).toMatchFileSnapshot(fileURLToPath(new URL(page, ROOT)));
 }

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it, test } from "vitest";
-import { newMark, newName } from "../bench/bench.ts";
+import { newMarker, newName } from "../bench/bench.ts";
 import { type Network, startNetwork } from "../bench/network.ts";
 import { redlock, upstashLock } from "../bench/peers/libraries.ts";
 import { holdfast } from "../bench/peers/peer.ts";
 import { type Cost, measureCosts } from "./costs.ts";
-import { measureMonths } from "./measure-monthly.ts";
+import { measureMonthlyCosts } from "./measure-monthly.ts";
 
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
@@ -14,22 +14,23 @@ test("the request and command counts in docs/guides/service/costs.md match npm r
   const documented = await readTable(0);
   const measured = await measureCosts();
   expect(documented).toHaveLength(measured.length);
-  for (const [i, { what, requests, billed }] of measured.entries()) {
+  for (const [i, { label, requests, billed }] of measured.entries()) {
     const most = requests > 4000 ? TOLERANCE : 0;
     const near = (a: number, b = 0) => Math.abs(a - b) <= most * b;
-    expect(near(requests, documented[i]?.requests), `${what}: ${requests} requests`).toBe(true);
-    expect(near(billed, documented[i]?.billed), `${what}: ${billed} billed`).toBe(true);
+    expect(near(requests, documented[i]?.requests), `${label}: ${requests} requests`).toBe(true);
+    expect(near(billed, documented[i]?.billed), `${label}: ${billed} billed`).toBe(true);
   }
 }, 60_000);
 
 test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", async () => {
   const documented = await readTable(1);
-  const measured = await measureMonths();
+  const measured = await measureMonthlyCosts();
   expect(documented).toHaveLength(measured.length);
-  for (const [i, { what, billed, maxRequests }] of measured.entries()) {
-    expect(maxRequests, what).toBeLessThan(50);
-    if (/\b(tab|page)\b/.test(what)) expect(billed, `${what} fits into the free tier`).toBeLessThan(500_000);
-    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${what}: ${billed} billed`).toBeLessThan(
+  for (const [i, { label, billed, maxRequests }] of measured.entries()) {
+    expect(maxRequests, label).toBeLessThan(50);
+    if (/\b(tab|page)\b/.test(label))
+      expect(billed, `${label} fits into the free tier`).toBeLessThan(500_000);
+    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${label}: ${billed} billed`).toBeLessThan(
       0.04,
     );
   }
@@ -40,10 +41,10 @@ async function readTable(index: 0 | 1): Promise<Cost[]> {
   const page = await readFile(new URL("../../docs/guides/service/costs.md", import.meta.url), "utf8");
   const table = page.match(/(?:^\|.*\n)+/gm)?.[index] ?? "";
   return table.split("\n").flatMap((line) => {
-    const [, what, requests, billed] = line.split("|").map((cell) => cell.trim());
+    const [, label, requests, billed] = line.split("|").map((cell) => cell.trim());
     const numbers = [requests, billed].map((cell) => Number(cell?.replaceAll(",", "")));
-    if (!what || numbers.some(Number.isNaN)) return [];
-    return [{ what, requests: numbers[0] ?? 0, billed: numbers[1] ?? 0 }];
+    if (!label || numbers.some(Number.isNaN)) return [];
+    return [{ label, requests: numbers[0] ?? 0, billed: numbers[1] ?? 0 }];
   });
 }
 
@@ -62,7 +63,7 @@ describe("the cost of one acquire and release in docs/concepts/costs.md", () => 
     /** Acquires and releases a lock with a new client, as an edge function does. */
     const lockOnce = async () => {
       const client = await connect(network);
-      await (await client.acquire(newName(), 5000, newMark())).release();
+      await (await client.acquire(newName(), 5000, newMarker())).release();
       await client.close();
     };
     await lockOnce(); // loads the scripts

@@ -3,23 +3,23 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { markdownTable } from "../support/markdown.ts";
-import { measureMonths } from "./measure-monthly.ts";
-import type { Month } from "./monthly-cost.ts";
+import { measureMonthlyCosts } from "./measure-monthly.ts";
+import type { MonthlyCost } from "./monthly-cost.ts";
 import { upstashPrice } from "./prices.ts";
 
 // `npm run costs` prints the tables for docs/guides/service/costs.md.
 
 /** The database cost of 1,000 operations. */
 export interface Cost {
-  readonly what: string;
+  readonly label: string;
   readonly requests: number;
   /** Counted as Upstash does: each script, plus each call inside it. */
   readonly billed: number;
 }
 
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
-const TIMES = 5;
-const WARM = 2;
+const MEASURED_RUNS = 5;
+const WARM_UP_RUNS = 2;
 
 export async function measureCosts(): Promise<Cost[]> {
   const gateway = await startGateway({ port: 0 });
@@ -32,25 +32,29 @@ export async function measureCosts(): Promise<Cost[]> {
   }
 }
 
-async function measure(gateway: Gateway, { what, options, key, once }: Scenario, nth: number): Promise<Cost> {
+async function measure(
+  gateway: Gateway,
+  { label, options, key, once }: Scenario,
+  index: number,
+): Promise<Cost> {
   await gateway.command("FLUSHALL");
   const redis = { url: gateway.url, token: "local-token" };
   // Services are cached by their options, so use a unique namespace to avoid sharing state between scenarios.
-  const service = { redis, operatorKey: OPERATOR_KEY, namespace: `costs-${nth}`, ...options };
+  const service = { redis, operatorKey: OPERATOR_KEY, namespace: `costs-${index}`, ...options };
   const client = connect(service, key ? await createKey(service, key) : OPERATOR_KEY);
   // The first request loads the scripts and sets the history's TTL.
   const lease = await client.lock("held");
-  for (let warm = 0; warm < WARM; warm++) await once(client, `warm-${warm}`, lease, gateway);
+  for (let warmUp = 0; warmUp < WARM_UP_RUNS; warmUp++) await once(client, `warm-${warmUp}`, lease, gateway);
   await gateway.meter.reset();
-  for (let i = 0; i < TIMES; i++) await once(client, `lock-${i}`, lease, gateway);
+  for (let i = 0; i < MEASURED_RUNS; i++) await once(client, `lock-${i}`, lease, gateway);
   const { requests, billedCommands } = await gateway.meter.read();
-  const per1000 = (count: number) => Math.round((count * 1000) / TIMES);
-  return { what, requests: per1000(requests), billed: per1000(billedCommands) };
+  const per1000 = (count: number) => Math.round((count * 1000) / MEASURED_RUNS);
+  return { label, requests: per1000(requests), billed: per1000(billedCommands) };
 }
 
-async function createKey(service: LockServiceOptions, rights: object): Promise<string> {
-  const asked = { label: "cost", scopes: ["locks:acquire", "locks:read"], ...rights };
-  const created = await connect(service, OPERATOR_KEY).post<CreatedKey>("/v1/keys", asked);
+async function createKey(service: LockServiceOptions, permissions: object): Promise<string> {
+  const body = { label: "cost", scopes: ["locks:acquire", "locks:read"], ...permissions };
+  const created = await connect(service, OPERATOR_KEY).post<CreatedKey>("/v1/keys", body);
   if (!created) throw new Error("no key was created");
   return created.key;
 }
@@ -61,32 +65,32 @@ type Lease = LeaseAnswer["lease"];
 /** A client for an in-process service. Where the service runs doesn't affect the cost. */
 function connect(options: LockServiceOptions, token: string) {
   const app = lockService(options);
-  const works: Promise<unknown>[] = [];
+  const backgroundTasks: Promise<unknown>[] = [];
   const context = {
-    waitUntil: (work: Promise<unknown>) => void works.push(work),
+    waitUntil: (promise: Promise<unknown>) => void backgroundTasks.push(promise),
     passThroughOnException() {},
     props: {},
   };
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   /** @returns the body of a 2xx response, or undefined otherwise. */
   async function post<T>(path: string, body: object): Promise<T | undefined> {
-    const answer = await app.request(
+    const response = await app.request(
       path,
       { method: "POST", headers, body: JSON.stringify(body) },
       {},
       context,
     );
-    const text = await answer.text();
+    const text = await response.text();
     // Concurrent events are written in one batch. Waiting gives the worst-case cost, which the docs report.
-    while (works.length > 0) await Promise.allSettled(works.splice(0));
-    return answer.ok ? (JSON.parse(text || "null") as T) : undefined;
+    while (backgroundTasks.length > 0) await Promise.allSettled(backgroundTasks.splice(0));
+    return response.ok ? (JSON.parse(text || "null") as T) : undefined;
   }
   return {
     post,
     async lock(name: string): Promise<Lease> {
-      const answer = await post<LeaseAnswer>(`/v1/locks/${name}/acquire`, { waitMs: 0 });
-      if (!answer) throw new Error(`${name} was not free`);
-      return answer.lease;
+      const response = await post<LeaseAnswer>(`/v1/locks/${name}/acquire`, { waitMs: 0 });
+      if (!response) throw new Error(`${name} was not free`);
+      return response.lease;
     },
     unlock: ({ name, owner, attemptId, fence }: Lease) =>
       post(`/v1/locks/${name}/release`, { owner, attemptId, fence }),
@@ -95,7 +99,7 @@ function connect(options: LockServiceOptions, token: string) {
 
 interface Scenario {
   /** The label in docs/guides/service/costs.md. */
-  readonly what: string;
+  readonly label: string;
   readonly options: Partial<LockServiceOptions>;
   /** The API key's permissions. Default: use the operator key. */
   readonly key?: object;
@@ -103,13 +107,13 @@ interface Scenario {
   once(client: Client, name: string, lease: Lease, gateway: Gateway): Promise<unknown>;
 }
 
-const UNRECORDED = { history: false } as const;
-const PATIENCE_MS = 10_000;
+const NO_HISTORY = { history: false } as const;
+const WAITER_TIMEOUT_MS = 10_000;
 
-const pair: Scenario["once"] = async ({ lock, unlock }, name) => unlock(await lock(name));
+const acquireAndRelease: Scenario["once"] = async ({ lock, unlock }, name) => unlock(await lock(name));
 
 /** Scripts a waiter runs before going idle: one to join the queue, and one poll after its stream opens. */
-const SCRIPTS_OF_A_WAIT = 2;
+const SCRIPTS_PER_WAIT = 2;
 
 /** Returns how many scripts the database has run. This query isn't metered. */
 async function countScripts(gateway: Gateway): Promise<number> {
@@ -118,13 +122,13 @@ async function countScripts(gateway: Gateway): Promise<number> {
 }
 
 /** One client holds the lock. Another waits in an open request and gets it after the release. */
-const handOver: Scenario["once"] = async ({ lock, unlock, post }, name, _lease, gateway) => {
+const handover: Scenario["once"] = async ({ lock, unlock, post }, name, _lease, gateway) => {
   const first = await lock(name);
   const before = await countScripts(gateway);
   const waiting = post<LeaseAnswer>(`/v1/locks/${name}/acquire`, { waitMs: 20_000 });
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + WAITER_TIMEOUT_MS;
   // Releasing earlier would race with the poll and sometimes skip it.
-  while ((await countScripts(gateway)) < before + SCRIPTS_OF_A_WAIT) {
+  while ((await countScripts(gateway)) < before + SCRIPTS_PER_WAIT) {
     if (performance.now() > deadline) throw new Error(`there is no waiter for ${name}`);
     await sleep(5);
   }
@@ -134,43 +138,43 @@ const handOver: Scenario["once"] = async ({ lock, unlock, post }, name, _lease, 
   await unlock(second.lease);
 };
 
-const extension: Scenario["once"] = ({ post }, _name, { name, owner, attemptId, fence }) =>
+const extendLease: Scenario["once"] = ({ post }, _name, { name, owner, attemptId, fence }) =>
   post(`/v1/locks/${name}/extend`, { owner, attemptId, fence });
 
-const refusal: Scenario["once"] = ({ post }, _name, { name }) =>
+const rejectedAcquire: Scenario["once"] = ({ post }, _name, { name }) =>
   post(`/v1/locks/${name}/acquire`, { waitMs: 0 });
 
 const rateLimit = { requests: 1_000_000, windowMs: 3_600_000 };
 
 const SCENARIOS: readonly Scenario[] = [
-  { what: "Acquire and release a free lock", options: UNRECORDED, once: pair },
-  { what: "… with history", options: {}, once: pair },
-  { what: "… with a cached API key", options: UNRECORDED, key: {}, once: pair },
+  { label: "Acquire and release a free lock", options: NO_HISTORY, once: acquireAndRelease },
+  { label: "… with history", options: {}, once: acquireAndRelease },
+  { label: "… with a cached API key", options: NO_HISTORY, key: {}, once: acquireAndRelease },
   {
-    what: "… with an uncached API key",
-    options: { ...UNRECORDED, keyCacheMs: 0 },
+    label: "… with an uncached API key",
+    options: { ...NO_HISTORY, keyCacheMs: 0 },
     key: {},
-    once: pair,
+    once: acquireAndRelease,
   },
   {
-    what: "… with a cached, rate-limited API key",
-    options: UNRECORDED,
+    label: "… with a cached, rate-limited API key",
+    options: NO_HISTORY,
     key: { rateLimit },
-    once: pair,
+    once: acquireAndRelease,
   },
-  { what: "Extend", options: {}, once: extension },
-  { what: "Failed acquire (409 held, waitMs 0)", options: {}, once: refusal },
+  { label: "Extend", options: {}, once: extendLease },
+  { label: "Failed acquire (409 held, waitMs 0)", options: {}, once: rejectedAcquire },
   {
-    what: "Handoff: two acquires (one waits) and two releases",
-    options: UNRECORDED,
-    once: handOver,
+    label: "Handoff: two acquires (one waits) and two releases",
+    options: NO_HISTORY,
+    once: handover,
   },
-  { what: "… with history", options: {}, once: handOver },
+  { label: "… with history", options: {}, once: handover },
 ];
 
 function costTable(costs: readonly Cost[]): string {
-  const rows = costs.map(({ what, requests, billed }) => [
-    what,
+  const rows = costs.map(({ label, requests, billed }) => [
+    label,
     requests.toLocaleString("en"),
     billed.toLocaleString("en"),
     `$${upstashPrice(billed).toFixed(3)}`,
@@ -178,9 +182,9 @@ function costTable(costs: readonly Cost[]): string {
   return markdownTable(["Per 1,000 operations", "Database requests", "Billed commands", "Upstash"], rows);
 }
 
-function monthTable(months: readonly Month[]): string {
-  const rows = months.map(({ what, billed, maxRequests }) => [
-    what,
+function monthTable(months: readonly MonthlyCost[]): string {
+  const rows = months.map(({ label, billed, maxRequests }) => [
+    label,
     String(maxRequests),
     billed.toLocaleString("en"),
     `$${upstashPrice(billed).toFixed(2)}`,
@@ -192,4 +196,4 @@ function monthTable(months: readonly Month[]): string {
 }
 
 if (process.argv[1] === import.meta.filename)
-  process.stdout.write(`${costTable(await measureCosts())}\n\n${monthTable(await measureMonths())}\n`);
+  process.stdout.write(`${costTable(await measureCosts())}\n\n${monthTable(await measureMonthlyCosts())}\n`);

@@ -1,15 +1,15 @@
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { slowDown } from "../../packages/service/dashboard/site/state/poll-interval.ts";
+import { getPollDelay } from "../../packages/service/dashboard/site/state/poll-interval.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 
-import { type Month, perMonth } from "./monthly-cost.ts";
+import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
 import { measureWatching } from "./watch-cost.ts";
 
 interface Scenario {
   /** The label in docs/guides/service/costs.md. */
-  readonly what: string;
+  readonly label: string;
   readonly otherKeys: number;
   readonly locks?: number;
   readonly jobs?: number;
@@ -25,36 +25,36 @@ const MEASURED_MS = 6 * 60 * MINUTE_MS;
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 
 const alerting = { paths: ["/healthz"], pauseMs: () => MINUTE_MS };
-const beside = { otherKeys: 200_000, locks: 10, jobs: 10 };
+const sharedData = { otherKeys: 200_000, locks: 10, jobs: 10 };
 
 /** Sorted by `otherKeys`, because those keys persist between scenarios. */
 const SCENARIOS: readonly Scenario[] = [
-  { what: "alerts on, nothing stored", otherKeys: 0, ...alerting },
-  { what: "alerts on, 10 jobs", otherKeys: 0, jobs: 10, ...alerting },
-  { what: "alerts on, 10 jobs, 200,000 other keys", otherKeys: 200_000, jobs: 10, ...alerting },
+  { label: "alerts on, nothing stored", otherKeys: 0, ...alerting },
+  { label: "alerts on, 10 jobs", otherKeys: 0, jobs: 10, ...alerting },
+  { label: "alerts on, 10 jobs, 200,000 other keys", otherKeys: 200_000, jobs: 10, ...alerting },
   {
-    what: "an open dashboard tab, 10 locks, 10 jobs, 200,000 other keys",
-    ...beside,
+    label: "an open dashboard tab, 10 locks, 10 jobs, 200,000 other keys",
+    ...sharedData,
     paths: ["/v1/locks?sort=name&limit=50", "/v1/stuck"],
-    pauseMs: (elapsedMs) => slowDown(10_000, elapsedMs),
+    pauseMs: (elapsedMs) => getPollDelay(10_000, elapsedMs),
   },
   {
-    what: "`/metrics` once a minute, with the same data",
-    ...beside,
+    label: "`/metrics` once a minute, with the same data",
+    ...sharedData,
     paths: ["/metrics"],
     pauseMs: () => MINUTE_MS,
   },
-  { what: "alerts on, 10 jobs, 800,000 other keys", otherKeys: 800_000, jobs: 10, ...alerting },
+  { label: "alerts on, 10 jobs, 800,000 other keys", otherKeys: 800_000, jobs: 10, ...alerting },
 ];
 
-export async function measureMonths(): Promise<Month[]> {
+export async function measureMonthlyCosts(): Promise<MonthlyCost[]> {
   const gateway = await startGateway({ port: 0 });
   try {
-    const months: Month[] = [];
-    let stored = 0;
+    const months: MonthlyCost[] = [];
+    let storedKeys = 0;
     for (const scenario of SCENARIOS) {
-      for (; stored < scenario.otherKeys; stored += 10_000) {
-        const pairs = Array.from({ length: 10_000 }, (_, i) => [`session:${stored + i}`, "x"]);
+      for (; storedKeys < scenario.otherKeys; storedKeys += 10_000) {
+        const pairs = Array.from({ length: 10_000 }, (_, i) => [`session:${storedKeys + i}`, "x"]);
         await gateway.command("MSET", ...pairs.flat());
       }
       months.push(await measure(gateway, scenario, `months-${months.length}`));
@@ -65,8 +65,8 @@ export async function measureMonths(): Promise<Month[]> {
   }
 }
 
-async function measure(gateway: Gateway, scenario: Scenario, namespace: string): Promise<Month> {
-  const { what, locks = 0, jobs = 0, paths, pauseMs } = scenario;
+async function measure(gateway: Gateway, scenario: Scenario, namespace: string): Promise<MonthlyCost> {
+  const { label, locks = 0, jobs = 0, paths, pauseMs } = scenario;
   const redis = { url: gateway.url, token: "local-token" };
   const store = restStore(redis);
   for (let i = 0; i < locks; i++)
@@ -85,9 +85,9 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
     ...(paths.includes("/healthz") && { alerts }),
     onEvent: (event) => event.type === "trouble" && !event.reason?.includes("scan") && failures.push(event),
   });
-  const works: Promise<unknown>[] = [];
+  const backgroundTasks: Promise<unknown>[] = [];
   const context = {
-    waitUntil: (work: Promise<unknown>) => void works.push(work),
+    waitUntil: (promise: Promise<unknown>) => void backgroundTasks.push(promise),
     passThroughOnException() {},
     props: {},
   };
@@ -98,19 +98,19 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
   Date.now = () => now() + elapsedMs;
   try {
     await gateway.meter.reset();
-    let counted = 0;
+    let previousRequests = 0;
     let maxRequests = 0;
     for (; elapsedMs < MEASURED_MS; elapsedMs += pauseMs(elapsedMs))
       for (const path of paths) {
         await app.request(path, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } }, {}, context);
-        while (works.length > 0) await Promise.allSettled(works.splice(0));
+        while (backgroundTasks.length > 0) await Promise.allSettled(backgroundTasks.splice(0));
         const { requests } = await gateway.meter.read();
-        maxRequests = Math.max(maxRequests, requests - counted);
-        counted = requests;
+        maxRequests = Math.max(maxRequests, requests - previousRequests);
+        previousRequests = requests;
       }
-    if (failures.length > 0) throw new Error(`${what}: ${JSON.stringify(failures[0])}`);
+    if (failures.length > 0) throw new Error(`${label}: ${JSON.stringify(failures[0])}`);
     const { billedCommands } = await gateway.meter.read();
-    return { what, billed: perMonth(billedCommands, elapsedMs), maxRequests };
+    return { label, billed: perMonth(billedCommands, elapsedMs), maxRequests };
   } finally {
     Date.now = now;
   }

@@ -1,6 +1,6 @@
 /** The cost of running a service for 30 days. */
-export interface Month {
-  readonly what: string;
+export interface MonthlyCost {
+  readonly label: string;
   readonly billed: number;
   /** The most database requests caused by a single service request. */
   readonly maxRequests: number;

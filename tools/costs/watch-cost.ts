@@ -4,89 +4,89 @@ import { MAX_PAUSE_MS } from "../../packages/sdk/client/watch/watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/server/locks/watch.ts";
-import { type Month, perMonth } from "./monthly-cost.ts";
+import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
 
 // Measures the cost of a browser tab watching a list of locks that never change.
 
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 const NAMES = Array.from({ length: 100 }, (_, i) => `document:${i}`);
-const HELD = 20;
+const HELD_COUNT = 20;
 /** Timers at least this long are simulated. Request timeouts are shorter and use real time. */
-const MOVED_FROM_MS = 12_000;
+const MIN_FAKED_TIMER_MS = 12_000;
 
-export async function measureWatching(gateway: Gateway): Promise<Month[]> {
+export async function measureWatching(gateway: Gateway): Promise<MonthlyCost[]> {
   return [
-    await measure(gateway, "a page that watches 100 locks, of which 20 are held", "watch", followStream),
+    await measure(gateway, "a page that watches 100 locks, of which 20 are held", "watch", watchStream),
     await measure(gateway, "the same page without a stream", "watch/once", poll),
   ];
 }
 
-type MovedTime = ReturnType<typeof moveTime>;
+type FakeTime = ReturnType<typeof installFakeTime>;
 /** Watches for one stream's lifetime. `ask` sends a request and resolves when the response ends. */
-type Watch = (ask: () => Promise<void>, time: MovedTime) => Promise<void>;
+type Watch = (sendRequest: () => Promise<void>, time: FakeTime) => Promise<void>;
 
-async function measure(gateway: Gateway, what: string, path: string, watch: Watch): Promise<Month> {
+async function measure(gateway: Gateway, label: string, path: string, watch: Watch): Promise<MonthlyCost> {
   const redis = { url: gateway.url, token: "local-token" };
   const namespace = `costs-${path.replace("/", "-")}`;
   const locks = createLocks({ store: restStore(redis), namespace });
-  for (const name of NAMES.slice(0, HELD)) await locks.acquire(name, { ttlMs: 3_600_000 });
+  for (const name of NAMES.slice(0, HELD_COUNT)) await locks.acquire(name, { ttlMs: 3_600_000 });
   const app = lockService({ redis, namespace, operatorKey: OPERATOR_KEY });
-  const works: Promise<unknown>[] = [];
+  const backgroundTasks: Promise<unknown>[] = [];
   const context = {
-    waitUntil: (work: Promise<unknown>) => void works.push(work),
+    waitUntil: (promise: Promise<unknown>) => void backgroundTasks.push(promise),
     passThroughOnException() {},
     props: {},
   };
   const headers = { authorization: `Bearer ${OPERATOR_KEY}`, "content-type": "application/json" };
   const request = { method: "POST", headers, body: JSON.stringify({ names: NAMES }) };
   let maxRequests = 0;
-  async function ask(path: string): Promise<void> {
+  async function sendRequest(path: string): Promise<void> {
     const before = await gateway.meter.read();
     const response = await app.request(`/v1/${path}`, request, {}, context);
-    if (!response.ok) throw new Error(`${what}: HTTP ${response.status}`);
+    if (!response.ok) throw new Error(`${label}: HTTP ${response.status}`);
     await response.text();
-    while (works.length > 0) await Promise.allSettled(works.splice(0));
+    while (backgroundTasks.length > 0) await Promise.allSettled(backgroundTasks.splice(0));
     maxRequests = Math.max(maxRequests, (await gateway.meter.read()).requests - before.requests);
   }
 
-  using time = moveTime();
+  using time = installFakeTime();
   // An instance's first request doesn't process the history.
-  await ask("watch/once");
+  await sendRequest("watch/once");
   time.advance(LIFETIME_MS);
   await gateway.meter.reset();
-  await watch(() => ask(path), time);
-  return { what, billed: perMonth((await gateway.meter.read()).billedCommands, LIFETIME_MS), maxRequests };
+  await watch(() => sendRequest(path), time);
+  return { label, billed: perMonth((await gateway.meter.read()).billedCommands, LIFETIME_MS), maxRequests };
 }
 
-const poll: Watch = async (ask, time) => {
+const poll: Watch = async (sendRequest, time) => {
   for (let elapsedMs = 0; elapsedMs < LIFETIME_MS; elapsedMs += MAX_PAUSE_MS) {
-    await ask();
+    await sendRequest();
     time.advance(MAX_PAUSE_MS);
   }
 };
 
-const followStream: Watch = async (ask, time) => {
+const watchStream: Watch = async (sendRequest, time) => {
   let hasEnded = false;
-  const asked = ask().finally(() => {
+  const pendingRequest = sendRequest().finally(() => {
     hasEnded = true;
   });
   while (!hasEnded) {
     if (time.hasTimerWithin(READ_EVERY_MS)) time.advance(READ_EVERY_MS);
     await sleep(5);
   }
-  await asked;
+  await pendingRequest;
 };
 
 /** Fakes the date and the service's long timers. */
-function moveTime() {
+function installFakeTime() {
   const { now } = Date;
   const { setTimeout, clearTimeout } = systemClock;
   const timers = new Set<{ readonly ms: number; readonly at: number; readonly fn: () => void }>();
-  let movedMs = 0;
-  Date.now = () => now() + movedMs;
+  let offsetMs = 0;
+  Date.now = () => now() + offsetMs;
   systemClock.setTimeout = (fn, ms) => {
-    if (ms < MOVED_FROM_MS) return setTimeout(fn, ms);
-    const timer = { ms, at: movedMs + ms, fn };
+    if (ms < MIN_FAKED_TIMER_MS) return setTimeout(fn, ms);
+    const timer = { ms, at: offsetMs + ms, fn };
     timers.add(timer);
     return timer;
   };
@@ -94,8 +94,8 @@ function moveTime() {
   return {
     hasTimerWithin: (ms: number) => [...timers].some((timer) => timer.ms <= ms),
     advance(ms: number) {
-      movedMs += ms;
-      for (const timer of [...timers]) if (timer.at <= movedMs && timers.delete(timer)) timer.fn();
+      offsetMs += ms;
+      for (const timer of [...timers]) if (timer.at <= offsetMs && timers.delete(timer)) timer.fn();
     },
     [Symbol.dispose]() {
       Date.now = now;

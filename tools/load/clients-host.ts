@@ -1,11 +1,18 @@
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type CountingClock, countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { serve } from "../../test/support/child-rpc.ts";
-import { anyOf, type Cycle, type CycleFigures, count, cycleRunner, namesFor } from "./cycles.ts";
-import { type Hold, Holds } from "./exclusion.ts";
-import { codeOfHttp, HTTP_CYCLES } from "./http-cycles.ts";
-import { type OwnMemory, ownMemory } from "./process-memory.ts";
-import { codeOfSdk, SDK_CYCLES } from "./sdk-cycles.ts";
+import {
+  type Cycle,
+  type CycleStats,
+  createCycleRunner,
+  createLockNames,
+  increment,
+  pickRandom,
+} from "./cycles.ts";
+import { type Hold, HoldRecorder } from "./exclusion.ts";
+import { HTTP_CYCLES, httpErrorCode } from "./http-cycles.ts";
+import { type ProcessMemory, readProcessMemory } from "./process-memory.ts";
+import { SDK_CYCLES, sdkErrorCode } from "./sdk-cycles.ts";
 import { type Quantiles, Timings } from "./timings.ts";
 
 // Runs many clients in one process: either SDK clients, each with its own store, or HTTP API clients.
@@ -21,7 +28,7 @@ export interface ClientsOptions {
   readonly token: string;
 }
 
-export interface ClientsFigures extends OwnMemory, CycleFigures {
+export interface ClientsStats extends ProcessMemory, CycleStats {
   /** Leases that the store reported as taken by another holder, although no cycle steals one. */
   readonly taken: readonly string[];
   /** HTTP requests by kind, and responses by status and error code. */
@@ -58,49 +65,54 @@ function sdkClient(): Locks {
 }
 
 function createRunner() {
-  const names = namesFor(via, totalRate);
-  const shared = () => ({ ...names, holds: new Holds(holds) });
+  const names = createLockNames(via, totalRate);
+  const shared = () => ({ ...names, holds: new HoldRecorder(holds) });
   if (via === "http") {
-    const onAnswer = (request: string, answer: string, ms: number) => {
+    const onResponse = (request: string, outcome: string, ms: number) => {
       timings.add(request, ms);
-      count(answers, answer);
+      increment(answers, outcome);
     };
-    const actor = () => ({ ...shared(), url, token, onAnswer });
-    return cycleRunner({ next: chooser(HTTP_CYCLES, actor), rate, clients, codeOf: codeOfHttp });
+    const actor = () => ({ ...shared(), url, token, onResponse });
+    return createCycleRunner({
+      next: weightedPicker(HTTP_CYCLES, actor),
+      rate,
+      clients,
+      codeOf: httpErrorCode,
+    });
   }
-  const all = Array.from({ length: clients }, sdkClient);
-  const actor = () => ({ ...shared(), locks: anyOf(all), other: anyOf(all) });
-  return cycleRunner({ next: chooser(SDK_CYCLES, actor), rate, clients, codeOf: codeOfSdk });
+  const sdkClients = Array.from({ length: clients }, sdkClient);
+  const actor = () => ({ ...shared(), locks: pickRandom(sdkClients), other: pickRandom(sdkClients) });
+  return createCycleRunner({ next: weightedPicker(SDK_CYCLES, actor), rate, clients, codeOf: sdkErrorCode });
 }
 
-function chooser<A>(
+function weightedPicker<A>(
   cycles: Record<string, readonly [weight: number, cycle: (actor: A) => Promise<unknown>]>,
   actor: () => A,
 ): () => Cycle {
   const byWeight = Object.entries(cycles).flatMap(([kind, [weight, cycle]]) =>
     Array(weight).fill({ kind, run: async () => void (await cycle(actor())) } satisfies Cycle),
   );
-  return () => anyOf<Cycle>(byWeight);
+  return () => pickRandom<Cycle>(byWeight);
 }
 
 function activeResources(): Record<string, number> {
   const counts: Record<string, number> = {};
-  for (const type of process.getActiveResourcesInfo()) count(counts, type);
+  for (const type of process.getActiveResourcesInfo()) increment(counts, type);
   return counts;
 }
 
 const runner = createRunner();
 // Node opens these streams lazily, for example to print a warning. Open them now so they don't count as new resources.
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
-let before: Record<string, number> = {};
+let initialResources: Record<string, number> = {};
 
 const calls = {
   async start() {
-    before = activeResources();
+    initialResources = activeResources();
     runner.start();
   },
-  figures: async (): Promise<ClientsFigures> => ({
-    ...(await ownMemory()),
+  figures: async (): Promise<ClientsStats> => ({
+    ...(await readProcessMemory()),
     ...runner.figures(),
     taken,
     requests: timings.summary(),
@@ -111,12 +123,12 @@ const calls = {
   /** Stops starting cycles, and returns the kinds of any still running after the timeout. */
   stop: (timeoutMs: number) => runner.stop(timeoutMs),
   async activity(): Promise<Activity> {
-    const more = Object.entries(activeResources())
-      .map(([type, now]) => [type, now - (before[type] ?? 0)] as const)
+    const addedResources = Object.entries(activeResources())
+      .map(([type, current]) => [type, current - (initialResources[type] ?? 0)] as const)
       .filter(([, added]) => added > 0);
     return {
       timers: clocks.reduce((sum, { pending }) => sum + pending, 0),
-      resources: Object.fromEntries(more),
+      resources: Object.fromEntries(addedResources),
     };
   },
 };

@@ -7,7 +7,7 @@ export interface Cycle {
   run(): Promise<void>;
 }
 
-export interface CycleFigures {
+export interface CycleStats {
   /** Finished cycles by kind, including failed ones. */
   readonly done: Record<string, number>;
   /** Failed cycles by error code. */
@@ -16,10 +16,10 @@ export interface CycleFigures {
   readonly unexpected: readonly string[];
 }
 
-const SHOWN = 5;
+const MAX_EXAMPLES = 5;
 
 /** Starts cycles at random times without waiting for earlier ones, like requests to a busy service. */
-export function cycleRunner(options: {
+export function createCycleRunner(options: {
   next(): Cycle;
   /** Cycles per second. */
   readonly rate: number;
@@ -40,10 +40,10 @@ export function cycleRunner(options: {
       await run();
     } catch (error) {
       const code = codeOf(error);
-      if (code === undefined && unexpected.length < SHOWN) unexpected.push(`${kind}: ${error}`);
-      count(errors, code ?? "unexpected");
+      if (code === undefined && unexpected.length < MAX_EXAMPLES) unexpected.push(`${kind}: ${error}`);
+      increment(errors, code ?? "unexpected");
     }
-    count(done, kind);
+    increment(done, kind);
   }
 
   function start(): void {
@@ -65,70 +65,79 @@ export function cycleRunner(options: {
     /** Stops starting cycles. Returns the kinds of any cycles still running after `timeoutMs`. */
     async stop(timeoutMs: number): Promise<string[]> {
       clearTimeout(timer);
-      const late = new AbortController();
-      const timeout = sleep(timeoutMs, undefined, { signal: late.signal }).catch(() => {});
+      const timeoutController = new AbortController();
+      const timeout = sleep(timeoutMs, undefined, { signal: timeoutController.signal }).catch(() => {});
       await Promise.race([Promise.all(inFlight.keys()), timeout]);
-      late.abort();
+      timeoutController.abort();
       return [...inFlight.values()];
     },
-    figures: (): CycleFigures => ({ done, errors, unexpected }),
+    figures: (): CycleStats => ({ done, errors, unexpected }),
   };
 }
 
-export function count(counts: Record<string, number>, key: string, times = 1): void {
+export function increment(counts: Record<string, number>, key: string, times = 1): void {
   counts[key] = (counts[key] ?? 0) + times;
 }
 
-export function between(least: number, most: number): number {
-  return least + Math.random() * (most - least);
+export function randomBetween(min: number, max: number): number {
+  return min + Math.random() * (max - min);
 }
 
 /** An integer from 0 to `count` - 1. */
-export function below(count: number): number {
+export function randomIntBelow(count: number): number {
   return Math.floor(Math.random() * count);
 }
 
-export function anyOf<T>(items: readonly T[]): T {
-  return items[below(items.length)] as T;
+export function pickRandom<T>(items: readonly T[]): T {
+  return items[randomIntBelow(items.length)] as T;
 }
 
-export function givesUp(leastMs: number, mostMs: number): AbortSignal {
-  return AbortSignal.timeout(Math.round(between(leastMs, mostMs)));
+export function randomTimeoutSignal(minMs: number, maxMs: number): AbortSignal {
+  return AbortSignal.timeout(Math.round(randomBetween(minMs, maxMs)));
 }
 
 /** Returns the error's code if contention or a database fault explains it, otherwise undefined. */
-export function codeAmong(expected: readonly string[], error: unknown): string | undefined {
+export function expectedErrorCode(expected: readonly string[], error: unknown): string | undefined {
   // The automatic release at the end of the block also failed.
-  if (error instanceof SuppressedError) return codeAmong(expected, error.suppressed);
+  if (error instanceof SuppressedError) return expectedErrorCode(expected, error.suppressed);
   if (error instanceof DOMException && error.name === "TimeoutError") return "aborted";
   const code = (error as { code?: unknown } | null)?.code;
   return expected.find((known) => known === code);
 }
 
-/** Number of contended locks of each kind at `USUAL_RATE`. */
-const CONTENDED = { mutex: 4, renewed: 3, shared: 2, permits: 2, several: 4, busy: 3, election: 3 } as const;
-const USUAL_RATE = 25;
+/** Number of contended locks of each kind at `BASE_RATE`. */
+const CONTENDED_LOCK_COUNTS = {
+  mutex: 4,
+  renewed: 3,
+  shared: 2,
+  permits: 2,
+  several: 4,
+  busy: 3,
+  election: 3,
+} as const;
+const BASE_RATE = 25;
 
 /** Permits per semaphore. */
 export const PERMITS = 4;
 /** Read/write lock capacity. A writer takes all of it. */
-export const READERS = 1_000_000;
+export const READ_WRITE_CAPACITY = 1_000_000;
 
 /** Lock names for one process's clients. */
-export interface Names {
+export interface LockNames {
   /** Returns a lock name that all processes compete for. */
-  contended(kind: keyof typeof CONTENDED): string;
-  /** Returns an unused name, to expose per-name state that's never freed. `use` shows its origin in reports. */
-  fresh(use: string): string;
+  contended(kind: keyof typeof CONTENDED_LOCK_COUNTS): string;
+  /** Returns an unused name, to expose per-name state that's never freed. `purpose` shows its origin in reports. */
+  fresh(purpose: string): string;
 }
 
 /**
  * @param totalRate - Cycles per second across all processes. Higher rates use more locks to keep contention constant.
  */
-export function namesFor(process: string, totalRate: number): Names {
-  let last = 0;
+export function createLockNames(process: string, totalRate: number): LockNames {
+  let lastId = 0;
   return {
-    contended: (kind) => `${kind}-${below(Math.ceil((CONTENDED[kind] * totalRate) / USUAL_RATE))}`,
-    fresh: (use) => `fresh-${process}-${use}-${++last}`,
+    contended: (kind) =>
+      `${kind}-${randomIntBelow(Math.ceil((CONTENDED_LOCK_COUNTS[kind] * totalRate) / BASE_RATE))}`,
+    fresh: (purpose) => `fresh-${process}-${purpose}-${++lastId}`,
   };
 }

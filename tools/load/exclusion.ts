@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkHistory, type HistoryEvent } from "../../packages/dev/testing/history/index.ts";
 import type { Leadership, Lease } from "../../packages/sdk/core/index.ts";
-import { between } from "./cycles.ts";
+import { randomBetween } from "./cycles.ts";
 
 /** A period in which a holder relied on its lease. Timestamps come from {@link sharedNow}. */
 export interface Hold {
@@ -17,12 +17,12 @@ export interface Hold {
 }
 
 /** A lock's capacity and how much of it a lease uses. */
-interface Share {
+interface LockShare {
   readonly capacity: number;
   readonly weight: number;
 }
 
-export const EXCLUSIVE: Share = { capacity: 1, weight: 1 };
+export const EXCLUSIVE: LockShare = { capacity: 1, weight: 1 };
 
 /** Reads a millisecond clock shared by all processes on this machine. */
 export function sharedNow(): number {
@@ -30,7 +30,7 @@ export function sharedNow(): number {
 }
 
 /** Records the holds of one cycle. */
-export class Holds {
+export class HoldRecorder {
   readonly #recorded: Hold[];
   readonly #askedAt: number = sharedNow();
 
@@ -43,11 +43,11 @@ export class Holds {
     this.#recorded.push({ askedAt: this.#askedAt, ...hold });
   }
 
-  /** Simulates work for `forMs` and records the hold. Call it right after acquiring, before releasing. */
-  async work(lease: Lease, { capacity, weight }: Share, forMs: number): Promise<void> {
+  /** Simulates work for `durationMs` and records the hold. Call it right after acquiring, before releasing. */
+  async work(lease: Lease, { capacity, weight }: LockShare, durationMs: number): Promise<void> {
     const from = sharedNow();
     if (lease.remainingMs() <= 0) return;
-    await sleep(forMs);
+    await sleep(durationMs);
     // Read the clock first, so a process pause here makes the recorded hold too short rather than too long.
     const now = sharedNow();
     // If the lease expired during the sleep, the hold ended at expiration.
@@ -58,27 +58,27 @@ export class Holds {
   }
 
   /** Like `work`, for an elected leader. */
-  async lead(name: string, leadership: Leadership, forMs: number): Promise<void> {
+  async lead(name: string, leadership: Leadership, durationMs: number): Promise<void> {
     const from = sharedNow();
     const remainingMs = leadership.remainingMs();
     if (remainingMs <= 0) return;
-    await sleep(forMs);
+    await sleep(durationMs);
     const now = sharedNow();
     const to = leadership.remainingMs() > 0 ? now : Math.min(now, from + remainingMs);
     this.add({ name, ...EXCLUSIVE, fence: leadership.fence, from, to });
   }
 
   /** Holds a lease briefly, then releases it. */
-  async hold(acquiring: Promise<Lease | null>, share = EXCLUSIVE, mostMs = 120): Promise<void> {
+  async hold(acquiring: Promise<Lease | null>, share = EXCLUSIVE, maxMs = 120): Promise<void> {
     const lease = await acquiring;
     if (!lease) return;
-    await this.work(lease, share, between(0, mostMs));
+    await this.work(lease, share, randomBetween(0, maxMs));
     await lease.release();
   }
 }
 
 /** Checks all processes' holds for exceeded capacity and fencing tokens that didn't increase. */
-export function violationsIn(holds: readonly Hold[]): string[] {
+export function findViolations(holds: readonly Hold[]): string[] {
   const events = holds.flatMap(({ name, capacity, weight, fence, askedAt, from, to }): HistoryEvent[] => {
     const op = `${name} ${fence}`;
     return [

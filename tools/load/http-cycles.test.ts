@@ -2,9 +2,9 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { namesFor } from "./cycles.ts";
-import { type Hold, Holds, violationsIn } from "./exclusion.ts";
-import { acquire, work } from "./http-cycles.ts";
+import { createLockNames } from "./cycles.ts";
+import { findViolations, type Hold, HoldRecorder } from "./exclusion.ts";
+import { acquire, simulateWork } from "./http-cycles.ts";
 import { TOKEN } from "./processes.ts";
 
 it("the load test's HTTP client stops work before the next holder starts, even if the database responds late", async () => {
@@ -14,8 +14,14 @@ it("the load test's HTTP client stops work before the next holder starts, even i
   const service = lockService({ redis, operatorKey: TOKEN });
   const locks = createLocks({ store: restStore(redis) });
   const recorded: Hold[] = [];
-  const holds = new Holds(recorded);
-  const actor = { ...namesFor("http", 1), url: "http://localhost", token: TOKEN, holds, onAnswer() {} };
+  const holds = new HoldRecorder(recorded);
+  const actor = {
+    ...createLockNames("http", 1),
+    url: "http://localhost",
+    token: TOKEN,
+    holds,
+    onResponse() {},
+  };
 
   const toService = vi.spyOn(globalThis, "fetch");
   onTestFinished(() => toService.mockRestore());
@@ -23,8 +29,11 @@ it("the load test's HTTP client stops work before the next holder starts, even i
   gateway.faults.inject({ action: "delay-reply", delayMs: 500, times: Number.POSITIVE_INFINITY });
   const lease = await acquire(actor, "report", { ttlMs: 5000, waitMs: 0 });
   gateway.faults.clear();
-  await Promise.all([work(actor, lease, 5000), holds.hold(locks.acquire("report", { waitMs: 30_000 }))]);
+  await Promise.all([
+    simulateWork(actor, lease, 5000),
+    holds.hold(locks.acquire("report", { waitMs: 30_000 })),
+  ]);
 
   expect(recorded).toHaveLength(2);
-  expect(violationsIn(recorded)).toEqual([]);
+  expect(findViolations(recorded)).toEqual([]);
 });

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { descendants } from "../../test/support/processes.ts";
-import { load } from "./load.ts";
+import { runLoadTest } from "./load.ts";
 import { readOptions } from "./options.ts";
 import { TOKEN } from "./processes.ts";
-import { reportText } from "./report.ts";
+import { formatReport } from "./report.ts";
 
 it("the load test runs SDK and HTTP clients with injected faults, and reports a key whose TTL is too long", async () => {
   const args = "--soak --minutes 0.1 --clients 20 --rate 40 --faults 0.1 --no-drain";
   const options = readOptions(args.split(" "));
   if (options === "help") throw new Error("no options");
   let gatewayUrl = "";
-  const report = await load(options, new AbortController().signal, {
+  const report = await runLoadTest(options, new AbortController().signal, {
     onStart: async (processes) => {
       gatewayUrl = processes.gatewayUrl;
       const locks = createLocks({ store: restStore({ url: gatewayUrl, token: TOKEN }) });
@@ -20,7 +20,7 @@ it("the load test runs SDK and HTTP clients with injected faults, and reports a 
   });
 
   expect(report.problems).toEqual(["keys without a TTL, or with too long a one: holdfast:{until-tomorrow}"]);
-  expect(reportText(report)).toContain("- keys without a TTL, or with too long a one");
+  expect(formatReport(report)).toContain("- keys without a TTL, or with too long a one");
 
   const names = ["sdk", "http", "gateway", "workerd", "engine"];
   expect(report.samples.length).toBeGreaterThan(1);

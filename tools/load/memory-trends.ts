@@ -17,61 +17,61 @@ export interface MemoryTrend extends Omit<Trend, "verdict"> {
 /** `heap` is JavaScript memory after garbage collection, including off-heap buffers. */
 type Metric = "heap" | "RSS" | "used memory";
 
-type Read = (sample: Sample) => number | undefined;
+type MetricReader = (sample: Sample) => number | undefined;
 
 export const MB = 1_048_576;
-export const megabytes = (bytes = Number.NaN): string =>
+export const formatMegabytes = (bytes = Number.NaN): string =>
   Number.isNaN(bytes) ? "–" : (bytes / MB).toFixed(1);
 const HEAP_LIMIT = MB;
 /** RSS fluctuates because the garbage collector takes more memory when it's available. */
 const RSS_LIMIT = 10 * MB;
 /** Warm-up time for keys, compiled code, and caches to reach their normal size. */
-export const SETTLED_AFTER_MINUTES = 5;
+export const WARM_UP_MINUTES = 5;
 
 /**
  * Ignores growth in the HTTP clients, workerd's RSS (which grows with every request to any Worker), and the engine's
  * RSS (which garbage collection never returns). The service's heap and the engine's reported memory are still checked.
  */
-const IGNORED = /^http |^(workerd|engine) RSS$/;
+const IGNORED_METRICS = /^http |^(workerd|engine) RSS$/;
 
 /** Returns no trends if warm-up takes more than half the run. */
-export function memoryTrends(samples: readonly Sample[], atRest: Sample): MemoryTrend[] {
-  const end = samples.at(-1)?.minutes ?? 0;
-  if (end / 2 < SETTLED_AFTER_MINUTES) return [];
-  const late = samples.filter(({ minutes }) => minutes >= end / 2);
-  const settled = samples.find(({ minutes }) => minutes >= SETTLED_AFTER_MINUTES);
+export function memoryTrends(samples: readonly Sample[], idleSample: Sample): MemoryTrend[] {
+  const totalMinutes = samples.at(-1)?.minutes ?? 0;
+  if (totalMinutes / 2 < WARM_UP_MINUTES) return [];
+  const secondHalf = samples.filter(({ minutes }) => minutes >= totalMinutes / 2);
+  const warmSample = samples.find(({ minutes }) => minutes >= WARM_UP_MINUTES);
 
-  const trendOf = (process: string, metric: Metric, limit: number, read: Read): MemoryTrend[] => {
-    const points = late.flatMap((sample) => {
+  const trendOf = (process: string, metric: Metric, limit: number, read: MetricReader): MemoryTrend[] => {
+    const points = secondHalf.flatMap((sample) => {
       const value = read(sample);
       return value === undefined ? [] : [{ hours: sample.minutes / 60, value }];
     });
     if (points.length === 0) return [];
-    const { verdict, ...line } = trend(points, limit);
-    const givenBack =
-      verdict === "growing" && metric === "RSS" && settled && isAtMost(read(atRest), read(settled));
+    const { verdict, ...fit } = fitTrend(points, limit);
+    const isReclaimed =
+      verdict === "growing" && metric === "RSS" && warmSample && isAtMost(read(idleSample), read(warmSample));
     return [
       {
         process,
         metric,
         limit,
-        counts: !IGNORED.test(`${process} ${metric}`),
-        ...line,
-        verdict: givenBack ? "given back" : verdict,
+        counts: !IGNORED_METRICS.test(`${process} ${metric}`),
+        ...fit,
+        verdict: isReclaimed ? "given back" : verdict,
       },
     ];
   };
-  const names = Object.keys(late[0]?.processes ?? {});
+  const names = Object.keys(secondHalf[0]?.processes ?? {});
   return [
     ...names.flatMap((name) => [
-      ...trendOf(name, "heap", HEAP_LIMIT, heap(name)),
+      ...trendOf(name, "heap", HEAP_LIMIT, heapReader(name)),
       ...trendOf(name, "RSS", RSS_LIMIT, ({ processes }) => processes[name]?.rss),
     ]),
     ...trendOf("engine", "used memory", HEAP_LIMIT, ({ engine }) => engine.usedMemory),
   ];
 }
 
-function heap(name: string): Read {
+function heapReader(name: string): MetricReader {
   return ({ processes }) => {
     const { heapUsed, external = 0 } = processes[name] ?? {};
     return heapUsed === undefined ? undefined : heapUsed + external;
@@ -104,25 +104,26 @@ export interface Point {
 }
 
 /** A ten-minute run has ten points. With more points, the confidence level is slightly above 95%. */
-const LEAST_POINTS = 10;
+const MIN_POINTS = 10;
 /** The 97.5% quantile of Student's t for ten points (eight degrees of freedom). */
 const STUDENT_T = 2.306;
 
 /** @param limit - The hourly slope above which a metric is considered growing. */
-export function trend(points: readonly Point[], limit: number): Trend {
+export function fitTrend(points: readonly Point[], limit: number): Trend {
   const count = points.length;
   const mean = average(points.map(({ value }) => value));
-  const middle = average(points.map(({ hours }) => hours));
-  const spread = points.reduce((sum, { hours }) => sum + (hours - middle) ** 2, 0);
+  const meanHours = average(points.map(({ hours }) => hours));
+  const sumOfSquares = points.reduce((sum, { hours }) => sum + (hours - meanHours) ** 2, 0);
   const slope =
-    points.reduce((sum, { hours, value }) => sum + (hours - middle) * (value - mean), 0) / (spread || 1);
+    points.reduce((sum, { hours, value }) => sum + (hours - meanHours) * (value - mean), 0) /
+    (sumOfSquares || 1);
   const residual = points.reduce(
-    (sum, { hours, value }) => sum + (value - mean - slope * (hours - middle)) ** 2,
+    (sum, { hours, value }) => sum + (value - mean - slope * (hours - meanHours)) ** 2,
     0,
   );
   const margin =
-    count >= LEAST_POINTS && spread > 0
-      ? STUDENT_T * Math.sqrt(residual / (count - 2) / spread)
+    count >= MIN_POINTS && sumOfSquares > 0
+      ? STUDENT_T * Math.sqrt(residual / (count - 2) / sumOfSquares)
       : Number.POSITIVE_INFINITY;
   return { mean, slope, margin, verdict: verdictOf(slope, margin, limit) };
 }

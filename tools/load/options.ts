@@ -20,28 +20,28 @@ export interface LoadOptions {
   readonly page: string | undefined;
 }
 
-type Numeric = readonly [load: number, soak: number, what: string, least: number, most: number];
-type Switch = readonly [load: boolean, soak: boolean, what: string];
+type NumberOption = readonly [load: number, soak: number, description: string, min: number, max: number];
+type BooleanOption = readonly [load: boolean, soak: boolean, description: string];
 
-const NUMBERS = {
+const NUMBER_OPTIONS = {
   minutes: [1, 30, "how long the clients work", 0.05, 1440],
   clients: [200, 200, "how many clients there are", 1, 2000],
   sdk: [0, 0.8, "share of them that use the SDK; the others use the HTTP API", 0, 1],
   rate: [100, 25, "cycles started per second, by all clients", 0.1, 1000],
   faults: [0.1, 0.02, "share of the requests to the database that a fault hits; 0 for none", 0, 0.5],
-} as const satisfies Record<string, Numeric>;
-const SWITCHES = {
+} as const satisfies Record<string, NumberOption>;
+const BOOLEAN_OPTIONS = {
   compare: [true, false, "measure a handler with a single request, too"],
   history: [true, false, "let the service write its history"],
   drain: [false, true, "wait at the end, up to five minutes, until the last key has expired"],
   "redis-server": [false, false, "use redis-server, not the embedded Valkey"],
-} as const satisfies Record<string, Switch>;
+} as const satisfies Record<string, BooleanOption>;
 
-const rows = Object.entries<Numeric | Switch>({ ...NUMBERS, ...SWITCHES }).map(
-  ([name, [load, soak, what]]) => {
-    const shown = (value: number | boolean) =>
+const rows = Object.entries<NumberOption | BooleanOption>({ ...NUMBER_OPTIONS, ...BOOLEAN_OPTIONS }).map(
+  ([name, [load, soak, description]]) => {
+    const formatDefault = (value: number | boolean) =>
       String(typeof value === "number" ? value : value ? "yes" : "no").padStart(6);
-    return `  --${name.padEnd(14)}${shown(load)}${shown(soak)}   ${what}`;
+    return `  --${name.padEnd(14)}${formatDefault(load)}${formatDefault(soak)}   ${description}`;
   },
 );
 
@@ -65,49 +65,62 @@ when interrupted.
 
 /** @throws Error naming the invalid option. */
 export function readOptions(args: readonly string[]): LoadOptions | "help" {
-  const text = { type: "string" } as const;
-  const yes = { type: "boolean" } as const;
+  const stringOption = { type: "string" } as const;
+  const booleanOption = { type: "boolean" } as const;
   const { values } = parseArgs({
     args: [...args],
     allowNegative: true,
     options: {
-      ...{ minutes: text, clients: text, sdk: text, rate: text, faults: text },
-      ...{ compare: yes, history: yes, drain: yes, "redis-server": yes },
-      ...{ soak: yes, docs: yes, help: yes },
+      ...{
+        minutes: stringOption,
+        clients: stringOption,
+        sdk: stringOption,
+        rate: stringOption,
+        faults: stringOption,
+      },
+      ...{
+        compare: booleanOption,
+        history: booleanOption,
+        drain: booleanOption,
+        "redis-server": booleanOption,
+      },
+      ...{ soak: booleanOption, docs: booleanOption, help: booleanOption },
       // Deprecated in favor of `--minutes`, `--rate`, and `--docs`.
-      ...{ seconds: text, pause: text, report: text, page: text },
+      ...{ seconds: stringOption, pause: stringOption, report: stringOption, page: stringOption },
     },
   });
-  const { seconds, pause, clients: many = "200" } = values;
+  const { seconds, pause, clients: clientCount = "200" } = values;
   if (seconds !== undefined) values.minutes ??= String(Number(seconds) / 60);
-  if (pause !== undefined) values.rate ??= String(Math.min((Number(many) * 1000) / Number(pause), 1000));
+  if (pause !== undefined)
+    values.rate ??= String(Math.min((Number(clientCount) * 1000) / Number(pause), 1000));
   if (values.help) return "help";
   const command = values.soak ? "soak" : "load";
   const column = values.soak ? 1 : 0;
-  const number = (name: keyof typeof NUMBERS): number => {
-    const { [column]: standard, 3: least, 4: most } = NUMBERS[name];
-    const given = values[name] ?? String(standard);
-    const value = Number(given);
-    if (/^\d+(\.\d+)?$/.test(given) && value >= least && value <= most) return value;
-    throw new Error(`--${name} must be a number from ${least} to ${most}, not "${given}".`);
+  const readNumber = (name: keyof typeof NUMBER_OPTIONS): number => {
+    const { [column]: defaultValue, 3: min, 4: max } = NUMBER_OPTIONS[name];
+    const input = values[name] ?? String(defaultValue);
+    const value = Number(input);
+    if (/^\d+(\.\d+)?$/.test(input) && value >= min && value <= max) return value;
+    throw new Error(`--${name} must be a number from ${min} to ${max}, not "${input}".`);
   };
-  const isOn = (name: keyof typeof SWITCHES): boolean => values[name] ?? SWITCHES[name][column];
+  const isEnabled = (name: keyof typeof BOOLEAN_OPTIONS): boolean =>
+    values[name] ?? BOOLEAN_OPTIONS[name][column];
 
-  const clients = number("clients");
+  const clients = readNumber("clients");
   if (!Number.isInteger(clients)) throw new Error(`--clients must be a whole number, not ${clients}.`);
-  if (isOn("drain") && isOn("history"))
+  if (isEnabled("drain") && isEnabled("history"))
     throw new Error("--drain needs --no-history, since the history is kept for days.");
   return {
     command,
-    minutes: number("minutes"),
+    minutes: readNumber("minutes"),
     clients,
-    sdk: number("sdk"),
-    rate: number("rate"),
-    faults: number("faults"),
-    redisServer: isOn("redis-server"),
-    compare: isOn("compare"),
-    history: isOn("history"),
-    drain: isOn("drain"),
+    sdk: readNumber("sdk"),
+    rate: readNumber("rate"),
+    faults: readNumber("faults"),
+    redisServer: isEnabled("redis-server"),
+    compare: isEnabled("compare"),
+    history: isEnabled("history"),
+    drain: isEnabled("drain"),
     report: values.report ?? `bench/${command}.json`,
     page: values.page ?? (values.docs ? "docs/maintainers/load.md" : undefined),
   };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { type Hold, violationsIn } from "./exclusion.ts";
-import { MB, type MemoryTrend, memoryTrends, SETTLED_AFTER_MINUTES, trend } from "./memory-trends.ts";
-import { type Findings, problems } from "./problems.ts";
+import { findViolations, type Hold } from "./exclusion.ts";
+import { fitTrend, MB, type MemoryTrend, memoryTrends, WARM_UP_MINUTES } from "./memory-trends.ts";
+import { type Findings, findProblems } from "./problems.ts";
 import type { Sample } from "./sample.ts";
 
 const clean: Findings = {
@@ -21,8 +21,8 @@ const clean: Findings = {
   cycles: 100,
 };
 
-it("problems() returns nothing for a clean load test run", () => {
-  expect(problems(clean)).toEqual([]);
+it("findProblems() returns nothing for a clean load test run", () => {
+  expect(findProblems(clean)).toEqual([]);
 });
 
 it.each<[string, Partial<Findings>, RegExp]>([
@@ -60,8 +60,8 @@ it.each<[string, Partial<Findings>, RegExp]>([
     /without a TTL.*k$/,
   ],
   ["a key left in the database", { rest: { ...clean.rest, keysLeft: 1 } }, /1 keys are left/],
-])("problems() reports %s", (_, found, text) => {
-  expect(problems({ ...clean, ...found }).join("\n")).toMatch(text);
+])("findProblems() reports %s", (_, found, text) => {
+  expect(findProblems({ ...clean, ...found }).join("\n")).toMatch(text);
 });
 
 /** Builds a sample in which the SDK's memory grows at the given hourly rates. */
@@ -92,9 +92,9 @@ function trendsOf(minutes: number, heapPerHour: number, rssPerHour = 0, rssAtRes
 const verdicts = (trends: readonly MemoryTrend[]) =>
   trends.map(({ process, metric, verdict, counts }) => [process, metric, verdict, counts]);
 
-it("problems() reports memory growth only in Holdfast's own processes", () => {
-  expect(problems({ ...clean, trends: trendsOf(20, 0) })).toEqual([]);
-  expect(problems({ ...clean, trends: trendsOf(20, 4 * MB) })).toEqual([
+it("findProblems() reports memory growth only in Holdfast's own processes", () => {
+  expect(findProblems({ ...clean, trends: trendsOf(20, 0) })).toEqual([]);
+  expect(findProblems({ ...clean, trends: trendsOf(20, 4 * MB) })).toEqual([
     "sdk: heap grows by 4.0 ± 0.0 MB an hour",
   ]);
   expect(verdicts(trendsOf(20, 0))).toEqual([
@@ -112,8 +112,8 @@ it("memoryTrends doesn't treat RSS as growing if the memory is freed when idle",
 });
 
 it("memoryTrends returns nothing if the run is too short for memory use to stabilize", () => {
-  expect(trendsOf(2 * SETTLED_AFTER_MINUTES - 1, 100 * MB)).toEqual([]);
-  expect(trendsOf(2 * SETTLED_AFTER_MINUTES, 100 * MB)).not.toEqual([]);
+  expect(trendsOf(2 * WARM_UP_MINUTES - 1, 100 * MB)).toEqual([]);
+  expect(trendsOf(2 * WARM_UP_MINUTES, 100 * MB)).not.toEqual([]);
 });
 
 /** One measurement per minute, with trendless noise. */
@@ -124,34 +124,34 @@ function measured(minutes: number, perHour: number, noise: number) {
   }));
 }
 
-describe("trend()", () => {
+describe("fitTrend()", () => {
   it("returns the least-squares slope and its confidence margin", () => {
-    const exact = trend(measured(10, 6, 0), 1);
+    const exact = fitTrend(measured(10, 6, 0), 1);
     expect(exact.slope).toBeCloseTo(6, 9);
     expect(exact.margin).toBeCloseTo(0, 6);
     // Residuals of ±1 at x = 0..9 give a standard error of sqrt(10 / 8 / 82.5) per minute.
-    const varied = trend(measured(10, 0, 1), 1);
+    const varied = fitTrend(measured(10, 0, 1), 1);
     expect(varied.margin).toBeCloseTo(60 * 2.306 * Math.sqrt(10 / 8 / 82.5), 0);
   });
 
   it("classifies a series as flat, growing, or unclear", () => {
-    expect(trend(measured(16, 0, 1), 10).verdict).toBe("flat");
-    expect(trend(measured(16, -40, 1), 10).verdict).toBe("flat");
-    expect(trend(measured(16, 40, 1), 10).verdict).toBe("growing");
-    expect(trend(measured(16, 10, 20), 10).verdict).toBe("unclear");
-    expect(trend(measured(2, 40, 0), 10).verdict).toBe("unclear");
+    expect(fitTrend(measured(16, 0, 1), 10).verdict).toBe("flat");
+    expect(fitTrend(measured(16, -40, 1), 10).verdict).toBe("flat");
+    expect(fitTrend(measured(16, 40, 1), 10).verdict).toBe("growing");
+    expect(fitTrend(measured(16, 10, 20), 10).verdict).toBe("unclear");
+    expect(fitTrend(measured(2, 40, 0), 10).verdict).toBe("unclear");
   });
 });
 
-it("violationsIn detects overlapping holders that exceed capacity, and a decreasing fencing token", () => {
+it("findViolations detects overlapping holders that exceed capacity, and a decreasing fencing token", () => {
   const hold = (from: number, to: number, fence: number, weight = 1): Hold => {
     return { name: "name", capacity: 4, weight, fence, askedAt: from - 1, from, to };
   };
-  expect(violationsIn([hold(0, 10, 1, 4), hold(10, 20, 2, 2), hold(11, 20, 3, 2)])).toEqual([]);
+  expect(findViolations([hold(0, 10, 1, 4), hold(10, 20, 2, 2), hold(11, 20, 3, 2)])).toEqual([]);
   // Processes report their holds in any order.
   const overlapping = [hold(9, 20, 2, 2), hold(0, 10, 1, 3)];
-  expect(violationsIn(overlapping)).toEqual([expect.stringMatching(/relied on "name" from 9 .* while/)]);
-  expect(violationsIn([hold(0, 10, 7), hold(20, 30, 6)])).toEqual([
+  expect(findViolations(overlapping)).toEqual([expect.stringMatching(/relied on "name" from 9 .* while/)]);
+  expect(findViolations([hold(0, 10, 7), hold(20, 30, 6)])).toEqual([
     expect.stringMatching(/fencing token 6 .* after/),
   ]);
 });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Activity, ClientsFigures } from "./clients-host.ts";
-import { MB, type MemoryTrend, megabytes } from "./memory-trends.ts";
+import type { Activity, ClientsStats } from "./clients-host.ts";
+import { formatMegabytes, MB, type MemoryTrend } from "./memory-trends.ts";
 import type { Processes } from "./processes.ts";
 
 /** The measurements that determine whether a run passes. */
@@ -8,47 +8,51 @@ export interface Findings {
   readonly trends: readonly MemoryTrend[];
   /** The service's heap size in bytes, at the first sample under load and once idle. */
   readonly serviceHeap: { readonly early: number | undefined; readonly atRest: number | undefined };
-  readonly rest: Awaited<ReturnType<typeof comeToRest>>;
+  readonly rest: Awaited<ReturnType<typeof stopAndWaitForIdle>>;
   /** Overlapping holders, or fencing tokens that didn't increase. */
   readonly violations: readonly string[];
-  readonly clients: readonly Pick<ClientsFigures, "unexpected" | "errors" | "taken">[];
+  readonly clients: readonly Pick<ClientsStats, "unexpected" | "errors" | "taken">[];
   readonly cycles: number;
 }
 
 /** Allowed permanent growth of the service's heap, for compiled code and bounded caches. */
 const SERVICE_HEAP_LIMIT = 3 * MB;
 
-export function problems(findings: Findings): string[] {
+export function findProblems(findings: Findings): string[] {
   const { trends, serviceHeap, rest, violations, clients, cycles } = findings;
-  const found: string[] = [];
-  if (cycles === 0) found.push("no cycle has finished");
+  const messages: string[] = [];
+  if (cycles === 0) messages.push("no cycle has finished");
   if (violations.length > 0)
-    found.push(`${violations.length} violations of mutual exclusion`, ...violations.slice(0, 5));
+    messages.push(`${violations.length} violations of mutual exclusion`, ...violations.slice(0, 5));
   const unexpected = clients.reduce((sum, { errors }) => sum + (errors.unexpected ?? 0), 0);
   if (unexpected > 0)
-    found.push(
+    messages.push(
       `${unexpected} cycles failed and no fault explains it`,
       ...clients.flatMap((process) => process.unexpected),
     );
   const taken = clients.flatMap((process) => process.taken);
   if (taken.length > 0)
-    found.push(`${taken.length} leases were reported as taken: ${taken.slice(0, 5).join(", ")}`);
+    messages.push(`${taken.length} leases were reported as taken: ${taken.slice(0, 5).join(", ")}`);
   for (const { process, metric, slope, margin, counts, verdict } of trends)
     if (verdict === "growing" && counts)
-      found.push(`${process}: ${metric} grows by ${megabytes(slope)} ± ${megabytes(margin)} MB an hour`);
+      messages.push(
+        `${process}: ${metric} grows by ${formatMegabytes(slope)} ± ${formatMegabytes(margin)} MB an hour`,
+      );
   const { early, atRest } = serviceHeap;
   if (early !== undefined && atRest !== undefined && atRest > early + SERVICE_HEAP_LIMIT)
-    found.push(`the service's heap is ${megabytes(atRest - early)} MB larger at rest than at the start`);
+    messages.push(
+      `the service's heap is ${formatMegabytes(atRest - early)} MB larger at rest than at the start`,
+    );
 
-  if (rest.unfinished.length > 0) found.push(`cycles that did not finish: ${rest.unfinished.join(", ")}`);
+  if (rest.unfinished.length > 0) messages.push(`cycles that did not finish: ${rest.unfinished.join(", ")}`);
   for (const [process, { timers, resources }] of Object.entries(rest.active))
-    found.push(`${process} is still active: ${timers} timers, ${JSON.stringify(resources)}`);
-  if (rest.streams > 0) found.push(`${rest.streams} event streams are still open`);
+    messages.push(`${process} is still active: ${timers} timers, ${JSON.stringify(resources)}`);
+  if (rest.streams > 0) messages.push(`${rest.streams} event streams are still open`);
   if (rest.ttls.tooLong.length > 0)
-    found.push(`keys without a TTL, or with too long a one: ${rest.ttls.tooLong.join(", ")}`);
+    messages.push(`keys without a TTL, or with too long a one: ${rest.ttls.tooLong.join(", ")}`);
   if (rest.keysLeft !== undefined && rest.keysLeft > 0)
-    found.push(`${rest.keysLeft} keys are left after the longest TTL`);
-  return found;
+    messages.push(`${rest.keysLeft} keys are left after the longest TTL`);
+  return messages;
 }
 
 /** Far longer than any cycle's own timeout. */
@@ -66,7 +70,7 @@ const EXPIRY_DELAY_MS = 10_000;
 const POLL_MS = 250;
 
 /** Stops all clients and waits until they're idle. With `drain`, also waits for every key to expire. */
-export async function comeToRest(
+export async function stopAndWaitForIdle(
   { clients, gateway }: Processes,
   { drain, history }: { readonly drain: boolean; readonly history: boolean },
   signal: AbortSignal,
@@ -74,7 +78,7 @@ export async function comeToRest(
   const hosts = [...clients];
   await gateway.call("stopFaults");
   const unfinished = await Promise.all(hosts.map(([, host]) => host.call("stop", CYCLES_TIMEOUT_MS)));
-  const stopped = performance.now();
+  const stoppedAt = performance.now();
 
   const remaining = await poll(
     async () => {
@@ -88,16 +92,16 @@ export async function comeToRest(
     IDLE_TIMEOUT_MS,
     signal,
   );
-  const idleAfterMs = performance.now() - stopped;
+  const idleAfterMs = performance.now() - stoppedAt;
 
   // History is kept for days, so when it's enabled, only flag keys with no TTL.
   const ttls = await gateway.call("keyTtls", history ? Number.MAX_SAFE_INTEGER : MAX_TTL_MS);
-  const isOver = ({ keys }: { readonly keys: number }) => keys === 0;
-  const emptied =
+  const isEmpty = ({ keys }: { readonly keys: number }) => keys === 0;
+  const afterDrain =
     drain && ttls.tooLong.length === 0
       ? await poll(
           () => gateway.call("keyTtls", MAX_TTL_MS),
-          isOver,
+          isEmpty,
           ttls.longestMs + EXPIRY_DELAY_MS,
           signal,
         )
@@ -109,8 +113,8 @@ export async function comeToRest(
     idleAfterMs,
     ttls,
     /** Keys remaining after the longest TTL. This and `emptyAfterMs` are undefined if the run didn't wait. */
-    keysLeft: emptied?.keys,
-    emptyAfterMs: emptied && performance.now() - stopped,
+    keysLeft: afterDrain?.keys,
+    emptyAfterMs: afterDrain && performance.now() - stoppedAt,
   };
 }
 

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type Remote, startRemote } from "../../test/support/child-rpc.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-rpc.ts";
 import { descendants } from "../../test/support/processes.ts";
 import { deployedCompatibility } from "../../test/support/worker.ts";
 import { startWorkerd } from "../../test/support/workerd.ts";
-import { inspectorAt } from "../support/inspector.ts";
+import { getInspectorUrl } from "../support/inspector.ts";
 import type { ClientsCalls, ClientsOptions } from "./clients-host.ts";
 import type { GatewayCalls } from "./gateway-host.ts";
 import type { LoadOptions } from "./options.ts";
@@ -23,7 +23,7 @@ export async function startProcesses(
   const { clients, history, rate, redisServer, sdk } = options;
   const redis = redisServer ? stack.use(await startRedisServer()) : undefined;
   const gateway = stack.use(
-    await startRemote<GatewayCalls>(new URL("./gateway-host.ts", import.meta.url), "the gateway", {
+    await startRemoteProcess<GatewayCalls>(new URL("./gateway-host.ts", import.meta.url), "the gateway", {
       args: [TOKEN, ...(redis ? [redis.url] : [])],
     }),
   );
@@ -31,12 +31,15 @@ export async function startProcesses(
   signal.throwIfAborted();
   const service = stack.use(await startService(gatewayUrl, history));
 
-  const hosts = new Map<string, Remote<ClientsCalls>>();
-  const withSdk = Math.round(clients * sdk);
-  for (const [via, count] of [["sdk", withSdk] as const, ["http", clients - withSdk] as const]) {
+  const hosts = new Map<string, RemoteProcess<ClientsCalls>>();
+  const sdkClientCount = Math.round(clients * sdk);
+  for (const [via, count] of [
+    ["sdk", sdkClientCount] as const,
+    ["http", clients - sdkClientCount] as const,
+  ]) {
     if (count === 0) continue;
     signal.throwIfAborted();
-    const own: ClientsOptions = {
+    const clientsOptions: ClientsOptions = {
       via,
       clients: count,
       rate: (rate * count) / clients,
@@ -45,13 +48,13 @@ export async function startProcesses(
       token: TOKEN,
     };
     const file = new URL("./clients-host.ts", import.meta.url);
-    const args = [JSON.stringify(own)];
-    hosts.set(via, stack.use(await startRemote<ClientsCalls>(file, `the process ${via}`, { args })));
+    const args = [JSON.stringify(clientsOptions)];
+    hosts.set(via, stack.use(await startRemoteProcess<ClientsCalls>(file, `the process ${via}`, { args })));
   }
 
   const failure = Promise.race([gateway.failure, ...[...hosts.values()].map((host) => host.failure)]);
   failure.catch(() => {});
-  const engine = redis?.pid ?? embeddedEngine(gateway.pid);
+  const engine = redis?.pid ?? embeddedEnginePid(gateway.pid);
   return {
     gateway,
     gatewayUrl,
@@ -70,7 +73,7 @@ export async function startProcesses(
   };
 }
 
-function embeddedEngine(gatewayPid: number): number | undefined {
+function embeddedEnginePid(gatewayPid: number): number | undefined {
   return descendants(gatewayPid).find(({ command }) => /embedded-process/.test(command))?.pid;
 }
 
@@ -123,7 +126,7 @@ async function startService(gatewayUrl: string, history: boolean) {
     /** workerd's process ID. */
     pid,
     /** The isolate's inspector URL. */
-    inspector: await inspectorAt(inspectorPort),
+    inspector: await getInspectorUrl(inspectorPort),
     [Symbol.asyncDispose]: () => worker.stop(),
   };
 }

@@ -1,18 +1,18 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
-import { watchForEnd } from "../../scripts/start/report.ts";
+import { createShutdownSignal } from "../../scripts/start/report.ts";
 import { withResults } from "../support/markdown.ts";
-import { load } from "./load.ts";
+import { runLoadTest } from "./load.ts";
 import { type LoadOptions, readOptions, USAGE } from "./options.ts";
-import { reportText, sampleLine } from "./report.ts";
+import { formatReport, formatSample } from "./report.ts";
 
 // Entry point for `npm run load` and `npm run load -- --soak`.
 
 /** Extra time for startup, comparison, going idle, and key expiration. A run that exceeds it has hung. */
-const OVERTIME_MS = 10 * 60_000;
+const EXTRA_TIME_MS = 10 * 60_000;
 
-const ending = watchForEnd();
+const stopSignal = createShutdownSignal();
 process.exit(await main());
 
 async function main(): Promise<number> {
@@ -29,25 +29,25 @@ async function main(): Promise<number> {
     process.stdout.write(USAGE);
     return 0;
   }
-  const hung = setTimeout(() => process.exit(1), options.minutes * 60_000 + OVERTIME_MS);
-  hung.unref();
+  const watchdog = setTimeout(() => process.exit(1), options.minutes * 60_000 + EXTRA_TIME_MS);
+  watchdog.unref();
   try {
     return await run(options);
   } catch (error) {
-    if (ending.aborted) return 130;
+    if (stopSignal.aborted) return 130;
     process.stderr.write(`${error instanceof Error ? error.stack : error}\n`);
     return 1;
   }
 }
 
 async function run(options: LoadOptions): Promise<number> {
-  const report = await load(options, ending, {
-    onSample: (sample) => process.stderr.write(`${sampleLine(sample)}\n`),
+  const report = await runLoadTest(options, stopSignal, {
+    onSample: (sample) => process.stderr.write(`${formatSample(sample)}\n`),
   });
   const { command, page, report: file } = options;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
-  const text = reportText(report);
+  const text = formatReport(report);
   process.stdout.write(`\n${text}\n\nAll figures are in ${file}.\n`);
   if (page) writeFileSync(page, withResults(readFileSync(page, "utf8"), { [command]: text }));
   return report.problems.length === 0 ? 0 : 1;

@@ -1,13 +1,13 @@
 import { execFileSync } from "node:child_process";
 import { heapUsage } from "../support/inspector.ts";
-import type { ClientsFigures } from "./clients-host.ts";
-import { count } from "./cycles.ts";
-import type { EngineFigures } from "./gateway-host.ts";
-import type { OwnMemory } from "./process-memory.ts";
+import type { ClientsStats } from "./clients-host.ts";
+import { increment } from "./cycles.ts";
+import type { EngineStats } from "./gateway-host.ts";
+import type { ProcessMemory } from "./process-memory.ts";
 import type { Processes } from "./processes.ts";
 
-/** A process's memory usage in bytes. Only this tool's processes report `OwnMemory`. */
-export interface ProcessFigures extends Partial<OwnMemory> {
+/** A process's memory usage in bytes. Only this tool's processes report `ProcessMemory`. */
+export interface ProcessStats extends Partial<ProcessMemory> {
   /** Resident memory, as reported by the OS. */
   readonly rss: number;
 }
@@ -16,8 +16,8 @@ export interface ProcessFigures extends Partial<OwnMemory> {
 export interface Sample {
   /** Since the clients started. */
   readonly minutes: number;
-  readonly processes: Readonly<Record<string, ProcessFigures>>;
-  readonly engine: EngineFigures;
+  readonly processes: Readonly<Record<string, ProcessStats>>;
+  readonly engine: EngineStats;
   /** Finished cycles, by kind. */
   readonly cycles: Readonly<Record<string, number>>;
   /** Failed cycles, by error code. */
@@ -30,12 +30,12 @@ export interface Sample {
 /** Also returns each client process's statistics for the report. */
 export async function takeSample(
   { clients, gateway, service, pids }: Processes,
-  compared: Pick<Sample, "holds" | "violations">,
+  holdCounts: Pick<Sample, "holds" | "violations">,
   minutes: number,
-): Promise<{ sample: Sample; clients: ClientsFigures[] }> {
+): Promise<{ sample: Sample; clients: ClientsStats[] }> {
   // Read resident memory first, because the other measurements trigger garbage collection.
-  const resident = Object.entries(pids).map(([name, pid]) => [name, residentMemory(name, pid)] as const);
-  const [own, gatewayMemory, workerHeap, engine] = await Promise.all([
+  const rssByProcess = Object.entries(pids).map(([name, pid]) => [name, residentMemory(name, pid)] as const);
+  const [statsByClient, gatewayMemory, workerHeap, engine] = await Promise.all([
     Promise.all([...clients].map(async ([name, host]) => [name, await host.call("figures")] as const)),
     gateway.call("memory"),
     service.inspector === undefined
@@ -43,18 +43,18 @@ export async function takeSample(
       : heapUsage(service.inspector, `${service.url}/bare`).catch(() => undefined),
     gateway.call("engine"),
   ]);
-  const more: Record<string, Partial<OwnMemory>> = { gateway: gatewayMemory };
-  if (workerHeap) more.workerd = { heapUsed: workerHeap.usedSize };
-  for (const [name, { heapUsed, external }] of own) more[name] = { heapUsed, external };
-  const processes = resident.map(([name, rss]) => [name, { rss, ...more[name] }] as const);
-  const figures = own.map(([, figures]) => figures);
+  const heapByProcess: Record<string, Partial<ProcessMemory>> = { gateway: gatewayMemory };
+  if (workerHeap) heapByProcess.workerd = { heapUsed: workerHeap.usedSize };
+  for (const [name, { heapUsed, external }] of statsByClient) heapByProcess[name] = { heapUsed, external };
+  const processes = rssByProcess.map(([name, rss]) => [name, { rss, ...heapByProcess[name] }] as const);
+  const figures = statsByClient.map(([, figures]) => figures);
   const sample: Sample = {
     minutes,
     processes: Object.fromEntries(processes),
     engine,
     cycles: sum(figures.map(({ done }) => done)),
     errors: sum(figures.map(({ errors }) => errors)),
-    ...compared,
+    ...holdCounts,
   };
   return { sample, clients: figures };
 }
@@ -63,9 +63,10 @@ export function total(counts: Readonly<Record<string, number>>): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
 }
 
-function sum(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
+function sum(countsList: readonly Readonly<Record<string, number>>[]): Record<string, number> {
   const counts: Record<string, number> = {};
-  for (const one of all) for (const [key, times] of Object.entries(one)) count(counts, key, times);
+  for (const item of countsList)
+    for (const [key, times] of Object.entries(item)) increment(counts, key, times);
   return counts;
 }
 

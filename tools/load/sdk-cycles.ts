@@ -1,28 +1,40 @@
 import type { Locks } from "../../packages/sdk/core/index.ts";
-import { anyOf, below, between, codeAmong, givesUp, type Names, PERMITS, READERS } from "./cycles.ts";
-import { EXCLUSIVE, type Holds } from "./exclusion.ts";
+import {
+  expectedErrorCode,
+  type LockNames,
+  PERMITS,
+  pickRandom,
+  READ_WRITE_CAPACITY,
+  randomBetween,
+  randomIntBelow,
+  randomTimeoutSignal,
+} from "./cycles.ts";
+import { EXCLUSIVE, type HoldRecorder } from "./exclusion.ts";
 
-export interface Actor extends Names {
+export interface Actor extends LockNames {
   readonly locks: Locks;
   /** A second client that takes over leases. */
   readonly other: Locks;
-  readonly holds: Holds;
+  readonly holds: HoldRecorder;
 }
 
-type SdkCycle = (me: Actor) => Promise<unknown>;
+type SdkCycle = (actor: Actor) => Promise<unknown>;
 
 /** SDK usage patterns and their relative frequencies. */
 export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycle]> = {
-  mutex: [20, (me) => me.holds.hold(me.locks.acquire(me.contended("mutex"), { ttlMs: 3000 }))],
-  "mutex, fresh name": [15, (me) => me.holds.hold(me.locks.acquire(me.fresh("mutex")))],
-  tryAcquire: [12, (me) => me.holds.hold(me.locks.tryAcquire(me.contended("mutex"), { ttlMs: 2000 }))],
+  mutex: [20, (actor) => actor.holds.hold(actor.locks.acquire(actor.contended("mutex"), { ttlMs: 3000 }))],
+  "mutex, fresh name": [15, (actor) => actor.holds.hold(actor.locks.acquire(actor.fresh("mutex")))],
+  tryAcquire: [
+    12,
+    (actor) => actor.holds.hold(actor.locks.tryAcquire(actor.contended("mutex"), { ttlMs: 2000 })),
+  ],
 
   renewed: [
     5,
     ({ locks, holds, fresh, contended }) => {
-      const name = anyOf([fresh("renewed"), contended("renewed")]);
+      const name = pickRandom([fresh("renewed"), contended("renewed")]);
       return locks.request(name, { ttlMs: 900, waitMs: 8000 }, (lease) =>
-        holds.work(lease, EXCLUSIVE, between(500, 2500)),
+        holds.work(lease, EXCLUSIVE, randomBetween(500, 2500)),
       );
     },
   ],
@@ -31,7 +43,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     8,
     ({ locks, holds, contended }) => {
       const { read } = locks.readWrite(contended("shared"));
-      return holds.hold(read.acquire({ ttlMs: 3000 }), { capacity: READERS, weight: 1 });
+      return holds.hold(read.acquire({ ttlMs: 3000 }), { capacity: READ_WRITE_CAPACITY, weight: 1 });
     },
   ],
 
@@ -39,7 +51,10 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     3,
     ({ locks, holds, contended }) => {
       const { write } = locks.readWrite(contended("shared"));
-      return holds.hold(write.acquire({ ttlMs: 3000 }), { capacity: READERS, weight: READERS });
+      return holds.hold(write.acquire({ ttlMs: 3000 }), {
+        capacity: READ_WRITE_CAPACITY,
+        weight: READ_WRITE_CAPACITY,
+      });
     },
   ],
 
@@ -56,7 +71,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   semaphore: [
     8,
     ({ locks, holds, contended }) => {
-      const weight = 1 + below(3);
+      const weight = 1 + randomIntBelow(3);
       const semaphore = locks.semaphore(contended("permits"), { permits: PERMITS });
       const acquiring = semaphore.acquire({ weight, ttlMs: 3000, fair: Math.random() < 0.8 });
       return holds.hold(acquiring, { capacity: PERMITS, weight });
@@ -66,15 +81,15 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   acquireAll: [
     4,
     ({ locks, holds, contended }) => {
-      const several = (["mutex", "several", "several", "several"] as const).map(contended);
-      return holds.hold(locks.acquireAll(several, { ttlMs: 3000 }));
+      const names = (["mutex", "several", "several", "several"] as const).map(contended);
+      return holds.hold(locks.acquireAll(names, { ttlMs: 3000 }));
     },
   ],
 
   "timed out": [
     4,
     ({ locks, holds, contended }) => {
-      const options = { ttlMs: 3000, waitMs: Math.round(between(0, 200)) };
+      const options = { ttlMs: 3000, waitMs: Math.round(randomBetween(0, 200)) };
       return holds.hold(locks.acquire(contended("busy"), options), EXCLUSIVE, 300);
     },
   ],
@@ -82,7 +97,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   aborted: [
     4,
     ({ locks, holds, contended }) => {
-      const options = { ttlMs: 3000, signal: givesUp(0, 300) };
+      const options = { ttlMs: 3000, signal: randomTimeoutSignal(0, 300) };
       return holds.hold(locks.acquire(contended("busy"), options), EXCLUSIVE, 300);
     },
   ],
@@ -91,8 +106,8 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   "never released": [
     3,
     async ({ locks, holds, fresh, contended }) => {
-      const lease = await locks.acquire(anyOf([fresh("forgotten"), contended("busy")]), { ttlMs: 1000 });
-      await holds.work(lease, EXCLUSIVE, between(0, 1200));
+      const lease = await locks.acquire(pickRandom([fresh("forgotten"), contended("busy")]), { ttlMs: 1000 });
+      await holds.work(lease, EXCLUSIVE, randomBetween(0, 1200));
     },
   ],
 
@@ -101,7 +116,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     async ({ locks, holds, contended }) => {
       const semaphore = locks.semaphore(contended("permits"), { permits: PERMITS });
       const lease = await semaphore.tryAcquire({ weight: 1, ttlMs: 1000 });
-      if (lease) await holds.work(lease, { capacity: PERMITS, weight: 1 }, between(0, 1200));
+      if (lease) await holds.work(lease, { capacity: PERMITS, weight: 1 }, randomBetween(0, 1200));
     },
   ],
 
@@ -118,7 +133,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     1,
     async ({ locks, holds, fresh }) => {
       const lease = await locks.acquire(fresh("max-hold"), { ttlMs: 400, renew: { maxHoldMs: 900 } });
-      await holds.work(lease, EXCLUSIVE, between(300, 1500));
+      await holds.work(lease, EXCLUSIVE, randomBetween(300, 1500));
       await lease.release();
     },
   ],
@@ -147,9 +162,9 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     2,
     async ({ locks, holds, contended }) => {
       const name = contended("election");
-      const options = { ttlMs: 1000, maxHoldMs: 2000, signal: givesUp(100, 6000) };
+      const options = { ttlMs: 1000, maxHoldMs: 2000, signal: randomTimeoutSignal(100, 6000) };
       const leadership = await locks.election(name).campaign(options);
-      await holds.lead(name, leadership, between(50, 700));
+      await holds.lead(name, leadership, randomBetween(50, 700));
       // Some leaders disappear without resigning.
       if (Math.random() < 0.9) await leadership.resign();
     },
@@ -158,10 +173,10 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   observed: [
     1,
     async ({ locks, contended }) => {
-      let leaders = 3;
-      const options = { intervalMs: 500, signal: givesUp(500, 5000) };
+      let leadersLeft = 3;
+      const options = { intervalMs: 500, signal: randomTimeoutSignal(500, 5000) };
       for await (const _ of locks.election(contended("election")).observe(options))
-        if (--leaders === 0) break;
+        if (--leadersLeft === 0) break;
     },
   ],
 
@@ -170,8 +185,8 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     async ({ locks, other, fresh }) => {
       const [name, options] = [fresh("latch"), { count: 2, keepMs: 1000 }];
       const opened = locks.latch(name, options).wait({ waitMs: 5000 });
-      const counted = Promise.all([1, 2].map(() => other.latch(name, options).countDown()));
-      await Promise.all([opened, counted]);
+      const countdowns = Promise.all([1, 2].map(() => other.latch(name, options).countDown()));
+      await Promise.all([opened, countdowns]);
     },
   ],
 
@@ -184,5 +199,5 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   ],
 };
 
-export const codeOfSdk = (error: unknown): string | undefined =>
-  codeAmong(["timeout", "unavailable", "lost"], error);
+export const sdkErrorCode = (error: unknown): string | undefined =>
+  expectedErrorCode(["timeout", "unavailable", "lost"], error);

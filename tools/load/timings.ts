@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { quantile, timed } from "../bench/bench.ts";
+import { measureMs, quantile } from "../bench/bench.ts";
 
 /** Durations in milliseconds, by kind. */
 export class Timings {
@@ -12,11 +12,11 @@ export class Timings {
   }
 
   summary(): Record<string, Quantiles> {
-    const figures = [...this.#durations].map(([kind, durations]) => {
+    const entries = [...this.#durations].map(([kind, durations]) => {
       const [p50, p99] = [quantile(durations, 0.5), quantile(durations, 0.99)];
       return [kind, { count: durations.length, p50, p99 }] as const;
     });
-    return Object.fromEntries(figures);
+    return Object.fromEntries(entries);
   }
 }
 
@@ -34,7 +34,7 @@ const SLICE_MS = 2000;
  * Benchmarks the baseline handler and the service, with and without history, in one isolate and without faults. The
  * variants alternate so background load affects them equally.
  */
-export async function compare(url: string, key: string, signal: AbortSignal) {
+export async function compareWithBaseline(url: string, key: string, signal: AbortSignal) {
   const post = async (path: string, body: object, history = "on") => {
     const response = await fetch(url + path, {
       method: "POST",
@@ -47,31 +47,31 @@ export async function compare(url: string, key: string, signal: AbortSignal) {
   };
   const acquire = (history: string) => () =>
     post(`/v1/locks/${randomUUID()}/acquire`, { ttlMs: 10_000, waitMs: 0 }, history);
-  const kinds: Record<string, () => Promise<void>> = {
+  const variants: Record<string, () => Promise<void>> = {
     "bare handler, one fetch": () => post("/bare", { ttlMs: 10_000 }),
     "acquire, no history": acquire("off"),
     "acquire, with history": acquire("on"),
   };
   const timings = new Timings();
   for (let round = 0; round <= ROUNDS; round++)
-    for (const [what, send] of Object.entries(kinds)) {
-      const times = await slice(send);
+    for (const [what, send] of Object.entries(variants)) {
+      const times = await runSlice(send);
       // Discard the warm-up round.
       if (round > 0) for (const ms of times) timings.add(what, ms);
     }
-  return Object.entries(timings.summary()).map(([what, figures]) => ({
+  return Object.entries(timings.summary()).map(([what, quantiles]) => ({
     what,
-    ...figures,
-    perSecond: (figures.count * 1000) / (ROUNDS * SLICE_MS),
+    ...quantiles,
+    perSecond: (quantiles.count * 1000) / (ROUNDS * SLICE_MS),
   }));
 }
 
 /** Sends requests for `SLICE_MS` and returns their latencies. */
-async function slice(send: () => Promise<void>): Promise<number[]> {
+async function runSlice(send: () => Promise<void>): Promise<number[]> {
   const times: number[] = [];
-  const end = performance.now() + SLICE_MS;
+  const deadline = performance.now() + SLICE_MS;
   const worker = async () => {
-    while (performance.now() < end) times.push(await timed(send));
+    while (performance.now() < deadline) times.push(await measureMs(send));
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, worker));
   return times;

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { CONFIGURATIONS, MUTANTS, NODES, PROTOCOL } from "./configurations.ts";
+import { CONFIGURATIONS, MUTANTS, NODE_COUNT, PROTOCOL } from "./configurations.ts";
 import { encode } from "./encode.ts";
-import { search, story } from "./search.ts";
-import { copy, initialState, type State } from "./state.ts";
-import { successors } from "./successors.ts";
+import { formatTrace, search } from "./search.ts";
+import { cloneState, initialState, type State } from "./state.ts";
+import { visitSuccessors } from "./successors.ts";
 
 // The larger configurations run with `npm run model`.
 const QUICK = CONFIGURATIONS.filter(({ size }) => size === "quick");
@@ -17,7 +17,7 @@ describe("model checking the quorum protocol", () => {
     ({ title, rules }) => {
       const { violation, finished, compared, ...counts } = search(rules);
       console.info(`${title}: ${JSON.stringify(counts)}`);
-      expect(violation && [violation.property, ...story(violation.trace)]).toBeUndefined();
+      expect(violation && [violation.property, ...formatTrace(violation.trace)]).toBeUndefined();
       expect(finished).toBe(true);
       // The search must have compared later grants with earlier ones.
       expect(compared).toBeGreaterThan(50);
@@ -38,7 +38,7 @@ describe("model checking the quorum protocol", () => {
 // Encoding equivalent states differently would only slow the search. Encoding distinct states identically would make it
 // miss some.
 
-const RULES = { ...PROTOCOL, losses: 1, thorough: true };
+const RULES = { ...PROTOCOL, losses: 1, includesAllSteps: true };
 const TRIES = RULES.clients + 1;
 
 const walks = fc.array(fc.nat(1000), { minLength: 1, maxLength: 30 });
@@ -48,14 +48,14 @@ function walk(choices: number[]): State {
   let state = initialState(TRIES);
   for (const choice of choices) {
     const all: State[] = [];
-    successors(state, RULES, (_, next) => all.push(next));
+    visitSuccessors(state, RULES, (_, next) => all.push(next));
     state = all[choice % all.length] ?? state;
   }
   return state;
 }
 
 function reordered(state: State, nodes: number[], tries: number[]): State {
-  const { nodes: oldNodes, tries: oldTries, ...rest } = copy(state);
+  const { nodes: oldNodes, tries: oldTries, ...rest } = cloneState(state);
   const moved = (set: number) => nodes.reduce((bits, from, to) => bits | (((set >> from) & 1) << to), 0);
   return {
     ...rest,
@@ -64,22 +64,22 @@ function reordered(state: State, nodes: number[], tries: number[]): State {
       .map((node) => ({
         ...node,
         holder: node.holder < 0 ? node.holder : tries.indexOf(node.holder),
-        fenced: node.fenced.map((t) => tries.indexOf(t)),
+        tokenHistory: node.tokenHistory.map((t) => tries.indexOf(t)),
       })),
     tries: tries
       .flatMap((t) => oldTries.slice(t, t + 1))
       .map((attempt) => ({
         ...attempt,
-        heard: moved(attempt.heard),
+        receivedVotes: moved(attempt.receivedVotes),
         standing: moved(attempt.standing),
-        withdrawn: moved(attempt.withdrawn),
+        withdrawnNodes: moved(attempt.withdrawnNodes),
       })),
   };
 }
 
 it("encode returns the same encoding for a state regardless of the order of its nodes and attempts", () => {
   fc.assert(
-    fc.property(walks, orders(NODES), orders(TRIES), (choices, nodes, tries) => {
+    fc.property(walks, orders(NODE_COUNT), orders(TRIES), (choices, nodes, tries) => {
       const state = walk(choices);
       expect(encode(reordered(state, nodes, tries))).toBe(encode(state));
     }),
@@ -89,7 +89,7 @@ it("encode returns the same encoding for a state regardless of the order of its 
 it("encode gives two states the same encoding only if they have the same successor states", () => {
   const codesAfter = (state: State) => {
     const codes = new Set<string>();
-    successors(state, RULES, (_, next) => codes.add(encode(next)));
+    visitSuccessors(state, RULES, (_, next) => codes.add(encode(next)));
     return [...codes].sort().join(" ");
   };
   const first = initialState(TRIES);
@@ -97,7 +97,7 @@ it("encode gives two states the same encoding only if they have the same success
   const states = [first];
   for (const state of states) {
     if (known.size > 3000) break;
-    successors(state, RULES, (_, next) => {
+    visitSuccessors(state, RULES, (_, next) => {
       const [code, after] = [encode(next), codesAfter(next)];
       if (!known.has(code)) states.push(next);
       expect(after === (known.get(code) ?? after)).toBe(true);

@@ -1,50 +1,54 @@
-import { NODES, type Rules } from "./configurations.ts";
+import { NODE_COUNT, type Rules } from "./configurations.ts";
 import {
-  ASKING,
   BARRED,
-  canDoWithout,
-  copy,
+  COLLECTING_VOTES,
+  cloneState,
   ENDED,
+  endTry,
   FREE,
-  forget,
   HOLDING,
   isActive,
+  keepsMajorityWithout,
   NONE,
   nodeOf,
   type State,
   tryOf,
   VOTING,
-  WAITED,
-  WRITING,
+  WAIT_FINISHED,
+  WRITING_BACK,
 } from "./state.ts";
 import type { Visit } from "./transition.ts";
 
-// Models a node from data loss to readmission. `waitOver` contains the only timing assumption.
+// Models a node from data loss to readmission. `finishWait` contains the only timing assumption.
 
-export function admissions(state: State, rules: Rules, visit: Visit): void {
-  const barred = state.nodes.findIndex(({ standing }) => standing !== VOTING);
-  if (barred < 0) {
-    if (state.losses < rules.losses) for (let n = 0; n < NODES; n++) lose(state, n, rules, visit);
+export function visitReadmissionSteps(state: State, rules: Rules, visit: Visit): void {
+  const barredNode = state.nodes.findIndex(({ standing }) => standing !== VOTING);
+  if (barredNode < 0) {
+    if (state.losses < rules.losses) for (let n = 0; n < NODE_COUNT; n++) loseData(state, n, rules, visit);
     return;
   }
-  waitOver(state, barred, rules, visit);
-  for (let n = 0; n < NODES; n++) read(state, barred, n, rules, visit);
-  admit(state, barred, rules, visit);
+  finishWait(state, barredNode, rules, visit);
+  for (let n = 0; n < NODE_COUNT; n++) readMark(state, barredNode, n, rules, visit);
+  admit(state, barredNode, rules, visit);
 }
 
-function lose(state: State, n: number, rules: Rules, visit: Visit): void {
+function loseData(state: State, n: number, rules: Rules, visit: Visit): void {
   for (const holder of holdersAfterLoss(state, n, rules)) {
-    const next = copy(state);
-    const lost = nodeOf(next, n);
-    lost.standing = rules.barsAfterLoss ? BARRED : VOTING;
-    lost.holder = holder;
-    lost.record = 0;
-    lost.minimum = 0;
-    lost.mark = 0;
+    const next = cloneState(state);
+    const lostNode = nodeOf(next, n);
+    lostNode.standing = rules.blocksVotingAfterLoss ? BARRED : VOTING;
+    lostNode.holder = holder;
+    lostNode.record = 0;
+    lostNode.minimum = 0;
+    lostNode.mark = 0;
     next.losses += 1;
     for (const attempt of next.tries) {
-      if (rules.barsAfterLoss && (attempt.phase === ASKING || attempt.phase === WRITING)) attempt.old = true;
-      attempt.withdrawn &= ~(1 << n);
+      if (
+        rules.blocksVotingAfterLoss &&
+        (attempt.phase === COLLECTING_VOTES || attempt.phase === WRITING_BACK)
+      )
+        attempt.predatesLoss = true;
+      attempt.withdrawnNodes &= ~(1 << n);
     }
     visit({ kind: "lose", attempt: holder, node: n, fence: 0, told: holder !== FREE }, next);
   }
@@ -56,7 +60,7 @@ function lose(state: State, n: number, rules: Rules, visit: Visit): void {
  * no worse than an empty one.
  */
 function holdersAfterLoss({ nodes, tries }: State, n: number, rules: Rules): number[] {
-  if (rules.comesBackWith === "nothing") return [FREE];
+  if (rules.dataAfterLoss === "nothing") return [FREE];
   const active = tries.flatMap((attempt, t) => (isActive(attempt) ? [t] : []));
   return [FREE, ...active.filter((t) => rules.timing === "asynchronous" || nodes[n]?.holder === t)];
 }
@@ -65,51 +69,52 @@ function holdersAfterLoss({ nodes, tries }: State, n: number, rules: Rules): num
  * The longest TTL has passed since the data loss. Assumes that tries started before the loss can no longer become
  * valid, and that no client relies on a vote the node lost.
  */
-function waitOver(state: State, n: number, rules: Rules, visit: Visit): void {
+function finishWait(state: State, n: number, rules: Rules, visit: Visit): void {
   if (nodeOf(state, n).standing !== BARRED) return;
-  const next = copy(state);
-  nodeOf(next, n).standing = WAITED;
+  const next = cloneState(state);
+  nodeOf(next, n).standing = WAIT_FINISHED;
   for (let t = 0; t < next.tries.length; t++) {
     const attempt = tryOf(next, t);
-    if (attempt.old && rules.waits) forget(next, t, rules);
-    attempt.old = false;
-    if (rules.waits && attempt.phase === HOLDING && !canDoWithout(attempt, n, rules)) return;
+    if (attempt.predatesLoss && rules.waitsBeforeReadmission) endTry(next, t, rules);
+    attempt.predatesLoss = false;
+    if (rules.waitsBeforeReadmission && attempt.phase === HOLDING && !keepsMajorityWithout(attempt, n, rules))
+      return;
   }
   visit({ kind: "wait over", attempt: ENDED, node: n, fence: 0, told: false }, next);
 }
 
 /** A client reads an established node's mark. The real mark includes the node's clock, which could only increase it. */
-function read(state: State, barred: number, n: number, rules: Rules, visit: Visit): void {
+function readMark(state: State, barredNode: number, n: number, rules: Rules, visit: Visit): void {
   if (rules.minimum === "none") return;
-  if (rules.readsAfterWait && nodeOf(state, barred).standing !== WAITED) return;
-  const { standing, read: already, record, minimum, mark } = nodeOf(state, n);
-  if (standing !== VOTING || already) return;
-  const next = copy(state);
+  if (rules.readsAfterWait && nodeOf(state, barredNode).standing !== WAIT_FINISHED) return;
+  const { standing, read: isAlreadyRead, record, minimum, mark } = nodeOf(state, n);
+  if (standing !== VOTING || isAlreadyRead) return;
+  const next = cloneState(state);
   nodeOf(next, n).read = true;
-  const mine = rules.mark === "every fence" ? record : mark;
-  const told = Math.max(mine, rules.marksMinimum ? minimum : 0);
-  next.greatestMark = Math.max(next.greatestMark, told);
-  visit({ kind: "read", attempt: ENDED, node: n, fence: told, told: false }, next);
+  const ownMark = rules.mark === "every fence" ? record : mark;
+  const reportedMark = Math.max(ownMark, rules.markIncludesMinimum ? minimum : 0);
+  next.maxMark = Math.max(next.maxMark, reportedMark);
+  visit({ kind: "read", attempt: ENDED, node: n, fence: reportedMark, told: false }, next);
 }
 
 function admit(state: State, n: number, rules: Rules, visit: Visit): void {
   const { standing, lateAdmission } = nodeOf(state, n);
-  if (standing !== WAITED) return;
-  const asked = rules.minimum === "none" ? 0 : rules.marksAsked;
-  const read = state.nodes.filter((node) => node.read).length;
+  if (standing !== WAIT_FINISHED) return;
+  const marksNeeded = rules.minimum === "none" ? 0 : rules.requiredMarks;
+  const marksRead = state.nodes.filter((node) => node.read).length;
   const minimums = [
-    ...(read >= asked ? [state.greatestMark] : []),
+    ...(marksRead >= marksNeeded ? [state.maxMark] : []),
     ...(lateAdmission >= 0 ? [lateAdmission] : []),
   ];
   for (const minimum of minimums) {
-    const next = copy(state);
-    const admitted = nodeOf(next, n);
-    admitted.standing = VOTING;
-    admitted.minimum = minimum;
-    admitted.lateAdmission = rules.admitsByEpoch ? NONE : minimum;
-    next.greatestMark = 0;
+    const next = cloneState(state);
+    const admittedNode = nodeOf(next, n);
+    admittedNode.standing = VOTING;
+    admittedNode.minimum = minimum;
+    admittedNode.lateAdmission = rules.admitsByEpoch ? NONE : minimum;
+    next.maxMark = 0;
     for (const node of next.nodes) node.read = false;
-    const late = minimum === lateAdmission;
-    visit({ kind: "admit", attempt: ENDED, node: n, fence: minimum, told: late }, next);
+    const isLate = minimum === lateAdmission;
+    visit({ kind: "admit", attempt: ENDED, node: n, fence: minimum, told: isLate }, next);
   }
 }

@@ -1,16 +1,16 @@
 import type { Rules } from "./configurations.ts";
 import { encode } from "./encode.ts";
-import { type Property, violated } from "./properties.ts";
-import { ENDED, initialState, isCounted, type State, tryOf } from "./state.ts";
-import { successors } from "./successors.ts";
-import type { Move } from "./transition.ts";
+import { findViolation, type Invariant } from "./properties.ts";
+import { ENDED, initialState, type State, tryOf, wasGranted } from "./state.ts";
+import { visitSuccessors } from "./successors.ts";
+import type { Transition } from "./transition.ts";
 
 export interface Step {
-  move: Move;
+  transition: Transition;
   next: State;
 }
 
-export interface Outcome {
+export interface SearchResult {
   states: number;
   transitions: number;
   /** Steps from the initial state to the farthest one. */
@@ -19,48 +19,54 @@ export interface Outcome {
   finished: boolean;
   /** Number of grants compared with an earlier grant. If 0, the search proves nothing. */
   compared: number;
-  violation?: { property: Property; trace: Step[] };
+  violation?: { property: Invariant; trace: Step[] };
 }
 
 /** Searches breadth-first to find the shortest counterexample. */
-export function search(rules: Rules, mostStates = 16_000_000): Outcome {
-  const first = initialState(rules.clients + 1);
+export function search(rules: Rules, maxStates = 16_000_000): SearchResult {
+  const initial = initialState(rules.clients + 1);
   /** Maps each encoded state to its predecessor. */
-  const known = new Map([[encode(first), ""]]);
-  const outcome: Outcome = { states: 1, transitions: 0, depth: -1, finished: false, compared: 0 };
-  let level = new Map([[encode(first), first]]);
-  while (level.size > 0) {
-    const reached: typeof level = new Map();
-    for (const [code, state] of level) {
-      let broken: Property | undefined;
-      successors(state, rules, (move, next) => {
+  const predecessors = new Map([[encode(initial), ""]]);
+  const outcome: SearchResult = { states: 1, transitions: 0, depth: -1, finished: false, compared: 0 };
+  let frontier = new Map([[encode(initial), initial]]);
+  while (frontier.size > 0) {
+    const nextFrontier: typeof frontier = new Map();
+    for (const [encoding, state] of frontier) {
+      let violatedInvariant: Invariant | undefined;
+      visitSuccessors(state, rules, (move, next) => {
         outcome.transitions += 1;
-        broken ??= violated(state, move, rules);
-        if (move.kind === "count" && state.tries.some(isCounted)) outcome.compared += 1;
-        const nextCode = encode(next);
-        if (known.has(nextCode)) return;
-        known.set(nextCode, code);
-        reached.set(nextCode, next);
+        violatedInvariant ??= findViolation(state, move, rules);
+        if (move.kind === "count" && state.tries.some(wasGranted)) outcome.compared += 1;
+        const nextEncoding = encode(next);
+        if (predecessors.has(nextEncoding)) return;
+        predecessors.set(nextEncoding, encoding);
+        nextFrontier.set(nextEncoding, next);
       });
-      outcome.states = known.size;
-      if (broken) return { ...outcome, violation: { property: broken, trace: retrace(rules, known, code) } };
-      if (known.size > mostStates) return outcome;
+      outcome.states = predecessors.size;
+      if (violatedInvariant)
+        return {
+          ...outcome,
+          violation: { property: violatedInvariant, trace: buildTrace(rules, predecessors, encoding) },
+        };
+      if (predecessors.size > maxStates) return outcome;
     }
     outcome.depth += 1;
-    level = reached;
+    frontier = nextFrontier;
   }
   return { ...outcome, finished: true };
 }
 
 /** Reconstructs the steps to the encoded state `last` and the violation that follows. */
-function retrace(rules: Rules, known: ReadonlyMap<string, string>, last: string): Step[] {
+function buildTrace(rules: Rules, predecessors: ReadonlyMap<string, string>, last: string): Step[] {
   const path: (string | undefined)[] = [undefined];
-  for (let code = last; known.get(code); code = known.get(code) ?? "") path.unshift(code);
+  for (let encoding = last; predecessors.get(encoding); encoding = predecessors.get(encoding) ?? "")
+    path.unshift(encoding);
   let state = initialState(rules.clients + 1);
-  return path.map((code) => {
+  return path.map((encoding) => {
     const steps: Step[] = [];
-    successors(state, rules, (move, next) => {
-      if (code ? encode(next) === code : violated(state, move, rules)) steps.push({ move, next });
+    visitSuccessors(state, rules, (transition, next) => {
+      if (encoding ? encode(next) === encoding : findViolation(state, transition, rules))
+        steps.push({ transition, next });
     });
     const [step] = steps;
     if (!step) throw new Error("the trace cannot be repeated");
@@ -70,63 +76,67 @@ function retrace(rules: Rules, known: ReadonlyMap<string, string>, last: string)
 }
 
 /** Describes the steps in sentences. Tokens are numbered from 1 in ascending order. */
-export function story(trace: Step[]): string[] {
-  const sizes = new Set<number>();
-  for (const { move, next } of trace) {
-    sizes.add(move.fence);
-    for (const { record } of next.nodes) sizes.add(record);
+export function formatTrace(trace: Step[]): string[] {
+  const fences = new Set<number>();
+  for (const { transition, next } of trace) {
+    fences.add(transition.fence);
+    for (const { record } of next.nodes) fences.add(record);
   }
-  const inOrder = [...sizes].filter((size) => size > 0).sort((a, b) => a - b);
-  const shown = (fence: number) => (fence > 0 ? inOrder.indexOf(fence) + 1 : 0);
-  const names = newNames();
-  return trace.map(({ move, next }, i) => {
-    const who = names(move.attempt, move.kind === "begin");
-    return `${String(i + 1).padStart(2)}. ${sentence({ move, next }, who, shown)}`;
+  const sortedFences = [...fences].filter((value) => value > 0).sort((a, b) => a - b);
+  const displayFence = (fence: number) => (fence > 0 ? sortedFences.indexOf(fence) + 1 : 0);
+  const nameOf = createTryNamer();
+  return trace.map(({ transition, next }, i) => {
+    const tryName = nameOf(transition.attempt, transition.kind === "begin");
+    return `${String(i + 1).padStart(2)}. ${describeStep({ transition, next }, tryName, displayFence)}`;
   });
 }
 
 /** Assigns each try a letter, because new tries can reuse a finished try's index. */
-function newNames(): (attempt: number, begins: boolean) => string {
+function createTryNamer(): (attempt: number, isNew: boolean) => string {
   const letters = new Map<number, string>();
-  let begun = 0;
-  return (attempt, begins) => {
-    if (begins) letters.set(attempt, String.fromCharCode(65 + begun++));
+  let tryCount = 0;
+  return (attempt, isNew) => {
+    if (isNew) letters.set(attempt, String.fromCharCode(65 + tryCount++));
     return attempt === ENDED ? "an ended try" : (letters.get(attempt) ?? "?");
   };
 }
 
-function sentence({ move, next }: Step, who: string, shown: (fence: number) => number): string {
-  const node = `node ${move.node + 1}`;
-  const fence = shown(move.fence);
-  switch (move.kind) {
+function describeStep(
+  { transition, next }: Step,
+  tryName: string,
+  displayFence: (fence: number) => number,
+): string {
+  const node = `node ${transition.node + 1}`;
+  const fence = displayFence(transition.fence);
+  switch (transition.kind) {
     case "begin":
-      return `${who} begins${move.told ? ", after the same client gave up a try" : ""}`;
+      return `${tryName} begins${transition.told ? ", after the same client gave up a try" : ""}`;
     case "vote":
-      return `${node} votes for ${who} with token ${fence}${move.told ? "" : "; the reply is lost"}`;
+      return `${node} votes for ${tryName} with token ${fence}${transition.told ? "" : "; the reply is lost"}`;
     case "expire":
-      return `the vote of ${node} for ${who} expires`;
+      return `the vote of ${node} for ${tryName} expires`;
     case "withdraw":
-      return `${node} withdraws its vote for ${who}`;
+      return `${node} withdraws its vote for ${tryName}`;
     case "fix":
-      return `${who} has a majority of votes and decides on token ${fence}`;
+      return `${tryName} has a majority of votes and decides on token ${fence}`;
     case "raise":
-      return `${node} accepts the write-back of token ${fence} from ${who}${held(next, move.node)}`;
+      return `${node} accepts the write-back of token ${fence} from ${tryName}${missingVoteSuffix(next, transition.node)}`;
     case "count":
-      return `${who} gets the lease with token ${fence}`;
+      return `${tryName} gets the lease with token ${fence}`;
     case "end":
-      return `${who} ends`;
+      return `${tryName} ends`;
     case "lose":
-      return `${node} loses ${move.told ? `its latest data, and has its vote for ${who} again` : "its data"}`;
+      return `${node} loses ${transition.told ? `its latest data, and has its vote for ${tryName} again` : "its data"}`;
     case "wait over":
       return `${node} has waited for the longest TTL`;
     case "read":
       return `${node} reports its mark: ${fence}`;
     case "admit":
-      return `${node} is admitted${move.told ? " by a late request" : ""} with minimum token ${fence}`;
+      return `${node} is admitted${transition.told ? " by a late request" : ""} with minimum token ${fence}`;
   }
 }
 
-function held(next: State, n: number): string {
+function missingVoteSuffix(next: State, n: number): string {
   const holder = next.nodes[n]?.holder ?? ENDED;
   return holder >= 0 && tryOf(next, holder).phase > 0 ? "" : ", which does not have its vote";
 }

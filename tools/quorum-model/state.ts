@@ -1,4 +1,4 @@
-import { NODES, type Rules } from "./configurations.ts";
+import { NODE_COUNT, type Rules } from "./configurations.ts";
 
 // Only the order of fencing tokens matters, because clocks are arbitrary. 0 means no token.
 
@@ -6,8 +6,8 @@ export const VOTING = 0;
 /** The node lost its data and is waiting. */
 export const BARRED = 1;
 /** The node lost its data and has finished waiting. */
-export const WAITED = 2;
-export type Standing = typeof VOTING | typeof BARRED | typeof WAITED;
+export const WAIT_FINISHED = 2;
+export type NodeStatus = typeof VOTING | typeof BARRED | typeof WAIT_FINISHED;
 
 /** No try has the node's vote. */
 export const FREE = -1;
@@ -18,7 +18,7 @@ export const ENDED = -2;
 export const NONE = -1;
 
 export interface Node {
-  standing: Standing;
+  standing: NodeStatus;
   /** The try holding this node's vote, FREE, or ENDED. */
   holder: number;
   /** The highest token the node has issued or accepted. */
@@ -32,18 +32,18 @@ export interface Node {
   /** Whether this node's mark was read for another node's readmission. */
   read: boolean;
   /** The tries whose tokens this node has had, in order. Known only to the checker. */
-  fenced: number[];
+  tokenHistory: number[];
 }
 
 export const UNUSED = 0;
 /** The try is collecting votes. */
-export const ASKING = 1;
+export const COLLECTING_VOTES = 1;
 /** The chosen token is being written back. */
-export const WRITING = 2;
+export const WRITING_BACK = 2;
 /** The client holds the lease and relies on it. */
 export const HOLDING = 3;
 /** The lease ended but is tracked for comparison with later grants. */
-export const COUNTED = 4;
+export const PAST_GRANT = 4;
 /** The try was withdrawn but is tracked to detect later votes for it. */
 export const WITHDRAWN = 5;
 export type Phase = 0 | 1 | 2 | 3 | 4 | 5;
@@ -51,19 +51,19 @@ export type Phase = 0 | 1 | 2 | 3 | 4 | 5;
 export interface Try {
   phase: Phase;
   /** The try started before a data loss whose readmission wait isn't over. */
-  old: boolean;
+  predatesLoss: boolean;
   /** The same client abandoned its previous try. Only set for the mutant without `ownerPerTry`. */
-  again: boolean;
+  isRetry: boolean;
   /** The highest token among the votes received. From WRITING on, the lease's token. */
   fence: number;
   /** The tracked grant's token, if that grant became valid before this try started. */
-  after: number;
+  priorGrantFence: number;
   /** Bitmask of nodes whose votes arrived before the token was chosen. */
-  heard: number;
+  receivedVotes: number;
   /** Bitmask of nodes whose votes are valid by the client's clock. Synchronous timing only. */
   standing: number;
   /** Bitmask of nodes that processed the withdrawal. Only used for a tracked try. */
-  withdrawn: number;
+  withdrawnNodes: number;
 }
 
 export interface State {
@@ -71,15 +71,15 @@ export interface State {
   /** One per client, plus one tracked past try. That's enough because every property involves two tries. */
   tries: Try[];
   /** The highest mark read so far for the next readmission. */
-  greatestMark: number;
+  maxMark: number;
   losses: number;
   /** A client abandoned a try and hasn't started another. Only set for the mutant without `ownerPerTry`. */
-  gaveUp: boolean;
+  hasAbandonedTry: boolean;
 }
 
 export function initialState(tries: number): State {
   return {
-    nodes: Array.from({ length: NODES }, () => ({
+    nodes: Array.from({ length: NODE_COUNT }, () => ({
       standing: VOTING,
       holder: FREE,
       record: 0,
@@ -87,31 +87,31 @@ export function initialState(tries: number): State {
       mark: 0,
       lateAdmission: NONE,
       read: false,
-      fenced: [],
+      tokenHistory: [],
     })),
     tries: Array.from({ length: tries }, newTry),
-    greatestMark: 0,
+    maxMark: 0,
     losses: 0,
-    gaveUp: false,
+    hasAbandonedTry: false,
   };
 }
 
 function newTry(): Try {
   return {
     phase: UNUSED,
-    old: false,
-    again: false,
+    predatesLoss: false,
+    isRetry: false,
     fence: 0,
-    after: 0,
-    heard: 0,
+    priorGrantFence: 0,
+    receivedVotes: 0,
     standing: 0,
-    withdrawn: 0,
+    withdrawnNodes: 0,
   };
 }
 
-export function copy({ nodes, tries, greatestMark, losses, gaveUp }: State): State {
-  const next: State = { nodes: [], tries: [], greatestMark, losses, gaveUp };
-  for (const node of nodes) next.nodes.push({ ...node, fenced: node.fenced.slice() });
+export function cloneState({ nodes, tries, maxMark, losses, hasAbandonedTry }: State): State {
+  const next: State = { nodes: [], tries: [], maxMark, losses, hasAbandonedTry };
+  for (const node of nodes) next.nodes.push({ ...node, tokenHistory: node.tokenHistory.slice() });
   for (const attempt of tries) next.tries.push({ ...attempt });
   return next;
 }
@@ -119,23 +119,23 @@ export function copy({ nodes, tries, greatestMark, losses, gaveUp }: State): Sta
 export const nodeOf = (state: State, n: number): Node => state.nodes[n] as Node;
 export const tryOf = (state: State, t: number): Try => state.tries[t] as Try;
 
-export const isActive = ({ phase }: Try): boolean => phase >= ASKING && phase <= HOLDING;
-export const isCounted = ({ phase }: Try): boolean => phase === HOLDING || phase === COUNTED;
+export const isActive = ({ phase }: Try): boolean => phase >= COLLECTING_VOTES && phase <= HOLDING;
+export const wasGranted = ({ phase }: Try): boolean => phase === HOLDING || phase === PAST_GRANT;
 
-export const bits = (set: number): number => (set & 1) + ((set >> 1) & 1) + ((set >> 2) & 1);
+export const countBits = (mask: number): number => (mask & 1) + ((mask >> 1) & 1) + ((mask >> 2) & 1);
 
 /** Ends a try. Its messages can still arrive, attributed to ENDED. */
-export function forget(next: State, t: number, rules: Rules): void {
+export function endTry(next: State, t: number, rules: Rules): void {
   next.tries[t] = newTry();
   for (const node of next.nodes) {
-    if (node.holder === t) node.holder = rules.thorough ? ENDED : FREE;
-    if (node.fenced.includes(t)) node.fenced = node.fenced.filter((other) => other !== t);
+    if (node.holder === t) node.holder = rules.includesAllSteps ? ENDED : FREE;
+    if (node.tokenHistory.includes(t)) node.tokenHistory = node.tokenHistory.filter((other) => other !== t);
   }
 }
 
 /** Stops the client from relying on a node's vote. Returns whether a majority remains. */
-export function canDoWithout(holder: Try, n: number, rules: Rules): boolean {
+export function keepsMajorityWithout(holder: Try, n: number, rules: Rules): boolean {
   if (!(holder.standing & (1 << n))) return true;
   holder.standing &= ~(1 << n);
-  return bits(holder.standing) >= rules.majority;
+  return countBits(holder.standing) >= rules.majority;
 }

@@ -1,6 +1,6 @@
 import type { State } from "./state.ts";
 
-export interface Move {
+export interface Transition {
   kind:
     | "begin"
     | "vote"
@@ -25,4 +25,4 @@ export interface Move {
   told: boolean;
 }
 
-export type Visit = (move: Move, next: State) => void;
+export type Visit = (transition: Transition, next: State) => void;

@@ -1,42 +1,42 @@
 import ts from "typescript-api";
-import { checker, original, program, sourceOf } from "./sources.ts";
+import { checker, program, resolveAlias, sourcePathOf } from "./sources.ts";
 
 // Finds option defaults by static analysis.
 
-export type Value = number | boolean | string;
+export type DefaultValue = number | boolean | string;
 
 /** Maps each option's declaration to its constant default values. */
-export function readDefaults(): Map<ts.Node, Set<Value>> {
-  const defaults = new Map<ts.Node, Set<Value>>();
+export function readDefaults(): Map<ts.Node, Set<DefaultValue>> {
+  const defaults = new Map<ts.Node, Set<DefaultValue>>();
   function visit(node: ts.Node): void {
-    const { options = [], fallback } = fallbackIn(node) ?? {};
+    const { options = [], fallback } = findFallback(node) ?? {};
     const value = fallback && evaluate(fallback);
     if (value !== undefined)
       for (const option of options) defaults.set(option, new Set(defaults.get(option)).add(value));
     ts.forEachChild(node, visit);
   }
-  for (const file of program.getSourceFiles()) if (sourceOf(file)) visit(file);
+  for (const file of program.getSourceFiles()) if (sourcePathOf(file)) visit(file);
   return defaults;
 }
 
-function fallbackIn(
+function findFallback(
   node: ts.Node,
 ): { options: readonly ts.Node[]; fallback: ts.Expression | undefined } | undefined {
   // const { ttlMs = 30_000 } = options
   if (ts.isBindingElement(node) && node.initializer)
-    return { options: optionOf(node), fallback: node.initializer };
+    return { options: resolveOption(node), fallback: node.initializer };
   // options.ttlMs ?? 30_000
   if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.QuestionQuestionToken)
     return {
-      options: checker.getSymbolAtLocation(node.left)?.declarations?.flatMap(optionOf) ?? [],
+      options: checker.getSymbolAtLocation(node.left)?.declarations?.flatMap(resolveOption) ?? [],
       fallback: node.right,
     };
   // checkRelease(options.release), with checkRelease(given = "await")
   if (ts.isPropertyAccessExpression(node) && ts.isCallExpression(node.parent)) {
     const call = node.parent;
     const callee = checker.getSymbolAtLocation(call.expression);
-    const declared = callee && original(callee).valueDeclaration;
-    const parameters = declared && ts.isFunctionDeclaration(declared) ? declared.parameters : [];
+    const declaration = callee && resolveAlias(callee).valueDeclaration;
+    const parameters = declaration && ts.isFunctionDeclaration(declaration) ? declaration.parameters : [];
     const fallback = parameters[call.arguments.indexOf(node)]?.initializer;
     return fallback && { options: checker.getSymbolAtLocation(node)?.declarations ?? [], fallback };
   }
@@ -45,7 +45,7 @@ function fallbackIn(
     const name = ts.getNameOfDeclaration(node.parent as ts.Declaration)?.getText() ?? "";
     return { options: fieldsNamed(name, node.getSourceFile()), fallback: node.arguments[0] };
   }
-  // A table next to the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (given = 30_000) => … }
+  // A table next to the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (value = 30_000) => … }
   const entry = ts.isPropertyAssignment(node) || ts.isMethodDeclaration(node) ? node : undefined;
   const table = entry && ts.findAncestor(entry, ts.isVariableDeclaration)?.name.getText();
   if (!entry || !/^(OPTIONS|DEFAULTS|defaults)$/.test(table ?? "")) return undefined;
@@ -57,20 +57,20 @@ function fallbackIn(
 }
 
 /** Resolves a destructured variable to its source property. */
-function optionOf(node: ts.Node): readonly ts.Node[] {
+function resolveOption(node: ts.Node): readonly ts.Node[] {
   if (!ts.isBindingElement(node) || !ts.isObjectBindingPattern(node.parent)) return [node];
   const name = (node.propertyName ?? node.name).getText();
   return checker.getTypeAtLocation(node.parent).getProperty(name)?.declarations ?? [];
 }
 
 function fieldsNamed(name: string, node: ts.Node): ts.Node[] {
-  const found = ts.isPropertySignature(node) && node.name.getText() === name ? [node as ts.Node] : [];
-  ts.forEachChild(node, (child) => void found.push(...fieldsNamed(name, child)));
-  return found;
+  const fields = ts.isPropertySignature(node) && node.name.getText() === name ? [node as ts.Node] : [];
+  ts.forEachChild(node, (child) => void fields.push(...fieldsNamed(name, child)));
+  return fields;
 }
 
 /** Evaluates a literal, a constant, or a product of those. */
-function evaluate(node: ts.Expression): Value | undefined {
+function evaluate(node: ts.Expression): DefaultValue | undefined {
   if (ts.isNumericLiteral(node)) return Number(node.text);
   if (ts.isStringLiteral(node)) return node.text;
   if (node.kind === ts.SyntaxKind.TrueKeyword) return true;
@@ -88,6 +88,6 @@ function evaluate(node: ts.Expression): Value | undefined {
 
 function initializerOf(name: ts.Expression): ts.Expression | undefined {
   const symbol = checker.getSymbolAtLocation(name);
-  const source = symbol && original(symbol).valueDeclaration;
+  const source = symbol && resolveAlias(symbol).valueDeclaration;
   return source && ts.isVariableDeclaration(source) ? source.initializer : undefined;
 }

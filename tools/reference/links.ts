@@ -12,17 +12,18 @@ function anchorOf(heading: string): string {
 /** Gives each section an anchor that's unique on its page, so adding a name doesn't change existing links. */
 export function createLinks(sections: readonly Section[]) {
   const headings = new Map<Section, string>();
-  const taken = new Map<string, Section>();
+  const sectionsByAddress = new Map<string, Section>();
   for (const section of sections) {
     const { name, entry, topic } = section;
     const addressOf = (heading: string) => `${topic.file}#${anchorOf(heading)}`;
-    const isOtherEntry = entry && taken.get(addressOf(name))?.entry !== entry;
-    const choices = [`\`${name}\``, isOtherEntry ? `\`${name}\` of \`${entry}\`` : `\`${name}\` (type)`];
-    const heading = choices.find(
-      (one) => !taken.has(addressOf(one)) && anchorOf(one) !== anchorOf(topic.title),
+    const isOtherEntry = entry && sectionsByAddress.get(addressOf(name))?.entry !== entry;
+    const candidates = [`\`${name}\``, isOtherEntry ? `\`${name}\` of \`${entry}\`` : `\`${name}\` (type)`];
+    const heading = candidates.find(
+      (candidate) =>
+        !sectionsByAddress.has(addressOf(candidate)) && anchorOf(candidate) !== anchorOf(topic.title),
     );
     if (!heading) throw new Error(`The page ${topic.file} has too many things that are called ${name}.`);
-    taken.set(addressOf(heading), section);
+    sectionsByAddress.set(addressOf(heading), section);
     headings.set(section, heading);
   }
 
@@ -35,8 +36,10 @@ export function createLinks(sections: readonly Section[]) {
   /** Resolves each `{@link}`, preferring targets on the same page. Nonpublic names become plain code. */
   function resolve(text: string, from: Topic | undefined): string {
     return text.replace(/\{@link\s+([\w.]+)\s*\}/g, (_, name: string) => {
-      const named = [name, name.split(".")[0]].flatMap((one) => sections.filter((to) => to.name === one));
-      const to = named.find(({ topic }) => topic === from) ?? named[0];
+      const matches = [name, name.split(".")[0]].flatMap((targetName) =>
+        sections.filter((to) => to.name === targetName),
+      );
+      const to = matches.find(({ topic }) => topic === from) ?? matches[0];
       return to ? link(to, from, name) : `\`${name}\``;
     });
   }

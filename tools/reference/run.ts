@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv, exit } from "node:process";
-import { PAGES, UPDATE } from "./pages.ts";
+import { PAGES, UPDATE_COMMAND } from "./pages.ts";
 import { ROOT } from "./sources.ts";
 
 // `npm run check:reference` checks that the generated pages match the JSDoc. `--update` regenerates them.
@@ -21,6 +21,8 @@ if (argv.includes("--update")) {
     else writeFileSync(pathOf(file), text);
   }
 } else if (outdated.length > 0) {
-  console.error(`These pages of ${FOLDER} are out of date: ${outdated.join(", ")}. Run \`${UPDATE}\`.`);
+  console.error(
+    `These pages of ${FOLDER} are out of date: ${outdated.join(", ")}. Run \`${UPDATE_COMMAND}\`.`,
+  );
   exit(1);
 }

@@ -26,7 +26,7 @@ export interface Export {
   readonly source: string;
   readonly symbol: ts.Symbol;
   /** What to use instead, if deprecated. */
-  readonly advice: string | undefined;
+  readonly deprecationMessage: string | undefined;
 }
 
 export const EXPORTS: readonly Export[] = Object.entries(ENTRIES).flatMap(([subpath, source]) => {
@@ -38,18 +38,18 @@ export const EXPORTS: readonly Export[] = Object.entries(ENTRIES).flatMap(([subp
       name: alias.name,
       entry: posix.join("holdfast", subpath),
       source,
-      symbol: original(alias),
-      advice: deprecatedExports(file).get(alias.name),
+      symbol: resolveAlias(alias),
+      deprecationMessage: deprecatedExports(file).get(alias.name),
     }))
     .filter(({ symbol }) => !symbol.declarations?.every((node) => hasTag(node, "internal")));
 });
 
-export function original(symbol: ts.Symbol): ts.Symbol {
+export function resolveAlias(symbol: ts.Symbol): ts.Symbol {
   return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
 }
 
 /** Returns a node's file relative to `packages/`, or `undefined` for library code. */
-export function sourceOf(node: ts.Node): string | undefined {
+export function sourcePathOf(node: ts.Node): string | undefined {
   const { fileName } = node.getSourceFile();
   const path = relative(PACKAGES, fileName).replaceAll(sep, "/");
   return /^\.\.|node_modules/.test(path) ? undefined : path;
@@ -63,7 +63,7 @@ export function hasTag(node: ts.Node, tag: string): boolean {
 export function declarationsOf({ declarations = [] }: ts.Symbol): ts.Declaration[] {
   const isImplementation = (node: ts.Node) =>
     declarations.length > 1 && ts.isFunctionLike(node) && "body" in node && node.body;
-  return declarations.filter((node) => sourceOf(node) && !isImplementation(node) && isPublic(node));
+  return declarations.filter((node) => sourcePathOf(node) && !isImplementation(node) && isPublic(node));
 }
 
 /** A field, option or method of a type. */
@@ -91,10 +91,10 @@ export function membersOf(symbol: ts.Symbol): Member[] {
     members.set(name, { name, isOptional, nodes });
   }
   // Sort, because the compiler's order for picked members depends on what it processed earlier.
-  const home = symbol.declarations?.[0]?.getSourceFile();
-  const placeOf = ({ nodes: [node] }: Member) =>
-    `${node?.getSourceFile() === home ? "" : node && sourceOf(node)} ${String(node?.pos).padStart(6, "0")}`;
-  return [...members.values()].sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+  const declaringFile = symbol.declarations?.[0]?.getSourceFile();
+  const sortKeyOf = ({ nodes: [node] }: Member) =>
+    `${node?.getSourceFile() === declaringFile ? "" : node && sourcePathOf(node)} ${String(node?.pos).padStart(6, "0")}`;
+  return [...members.values()].sort((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
 }
 
 export function isPublic(node: ts.Declaration): boolean {

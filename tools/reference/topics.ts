@@ -6,14 +6,14 @@ export interface Topic {
   /** Paths relative to `packages/`. The longest match for an entry point's source wins. */
   readonly sources: readonly string[];
   /** The names most applications need, in display order. The rest go under "Advanced". */
-  readonly first: readonly string[];
+  readonly featured: readonly string[];
 }
 
 /** Entry points whose exports are split across pages by declaring file. */
-export const SPLIT: readonly string[] = ["holdfast", "holdfast/mutex"];
+export const SPLIT_ENTRIES: readonly string[] = ["holdfast", "holdfast/mutex"];
 
 /** Location of the lock service's schemas, whose fields are described in its OpenAPI document. */
-export const SCHEMAS = "service/protocol/";
+export const SCHEMAS_PATH = "service/protocol/";
 
 /** A name exported by multiple entry points is documented on the first matching page. */
 export const TOPICS: readonly Topic[] = [
@@ -21,7 +21,7 @@ export const TOPICS: readonly Topic[] = [
     file: "locks",
     title: "Locks and updates",
     sources: ["sdk/core/"],
-    first: [
+    featured: [
       ...["createLocks", "Locks.request", "Locks.update", "RequestOptions", "UpdateOptions"],
       ...["UpdateFunction", "LocksOptions", "Lease", "HoldfastError", "LockTimeoutError", "LockLostError"],
       ...["lockedResponse", "lockedIfPossible", "LockedIfPossibleOptions"],
@@ -31,7 +31,7 @@ export const TOPICS: readonly Topic[] = [
     file: "once",
     title: "Run once",
     sources: ["sdk/once/", "sdk/first/"],
-    first: [
+    featured: [
       ...["createOnce", "Once", "OnceOptions", "OnceOutcome", "OnceRun", "CreateOnceOptions"],
       ...["isFirst", "IsFirstOptions"],
     ],
@@ -40,13 +40,13 @@ export const TOPICS: readonly Topic[] = [
     file: "idempotency",
     title: "Idempotent requests",
     sources: ["sdk/http/"],
-    first: ["idempotent", "IdempotentOptions", "idempotency", "IdempotencyOptions"],
+    featured: ["idempotent", "IdempotentOptions", "idempotency", "IdempotencyOptions"],
   },
   {
     file: "cron",
     title: "Cron jobs",
     sources: ["sdk/cron/"],
-    first: [
+    featured: [
       ...["cloudflareCron", "withVercelCron", "withQStash", "withEventBridge"],
       ...["CronHandlerOptions", "QStashOptions", "ScheduledRun"],
     ],
@@ -55,7 +55,7 @@ export const TOPICS: readonly Topic[] = [
     file: "stores",
     title: "Stores",
     sources: ["sdk/stores/", "sdk/core/store/", "sdk/core/quorum/"],
-    first: [
+    featured: [
       "restStore",
       "RestStoreOptions",
       "memoryStore",
@@ -70,27 +70,27 @@ export const TOPICS: readonly Topic[] = [
     file: "client",
     title: "HTTP client and React",
     sources: ["sdk/client/"],
-    first: ["createClient", "ClientOptions", "LocksProvider", "useLock", "UseLockOptions", "UseLock"],
+    featured: ["createClient", "ClientOptions", "LocksProvider", "useLock", "UseLockOptions", "UseLock"],
   },
-  { file: "service", title: "Lock service as a Hono app", sources: ["service/"], first: [] },
+  { file: "service", title: "Lock service as a Hono app", sources: ["service/"], featured: [] },
   {
     file: "compat",
     title: "Web Locks and other libraries",
     sources: ["sdk/web-locks/", "sdk/compat/"],
-    first: [],
+    featured: [],
   },
-  { file: "testing", title: "Testing utilities", sources: ["dev/"], first: [] },
+  { file: "testing", title: "Testing utilities", sources: ["dev/"], featured: [] },
   {
     file: "extending",
     title: "Custom stores and transports",
-    sources: ["sdk/core/store/index.ts", "sdk/core/commands/index.ts", SCHEMAS],
-    first: [],
+    sources: ["sdk/core/store/index.ts", "sdk/core/commands/index.ts", SCHEMAS_PATH],
+    featured: [],
   },
   {
     file: "simulation",
     title: "Histories and simulation",
     sources: ["dev/testing/history/", "dev/testing/simulation/"],
-    first: [],
+    featured: [],
   },
 ];
 

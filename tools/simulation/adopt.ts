@@ -1,7 +1,7 @@
 import type { LeaseJSON } from "../../packages/sdk/core/index.ts";
 import { type Caller, sleep } from "./caller.ts";
-import { convert, type Holding, release, weightOf } from "./hold-lease.ts";
-import { unlessFaulty } from "./outcomes.ts";
+import { convert, type HoldContext, release, weightOf } from "./hold-lease.ts";
+import { ignoreFaultErrors } from "./outcomes.ts";
 
 const MAX_DELIVERY_MS = 1000;
 
@@ -12,7 +12,7 @@ const MAX_DELIVERY_MS = 1000;
  * @param renews - Whether the sender renews the lease. If so, the sender must be closed, or the lease would outlive a
  * crashed adopter.
  */
-export async function handOver(sender: Caller, holding: Holding, renews: boolean): Promise<void> {
+export async function handOver(sender: Caller, holding: HoldContext, renews: boolean): Promise<void> {
   const { random, record } = sender;
   const { op, held } = holding;
   const json: LeaseJSON = JSON.parse(JSON.stringify(held));
@@ -24,22 +24,22 @@ export async function handOver(sender: Caller, holding: Holding, renews: boolean
   sender.spawn(peer, () => adopt({ ...sender, ...peer }, holding, json));
   if (!renews && random.chance(0.7)) return;
   await sleep(sender, random.magnitude(1, Math.min(MAX_DELIVERY_MS, holding.ttlMs)));
-  await restart(sender);
+  await restartClient(sender);
 }
 
 async function adopt(
   adopter: Caller,
-  { op, choice, ttlMs, holdMs }: Holding,
+  { op, lockRequest, ttlMs, holdMs }: HoldContext,
   json: LeaseJSON,
 ): Promise<void> {
   const { library, random, record } = adopter;
   await sleep(adopter, random.magnitude(1, MAX_DELIVERY_MS));
   const held = library.adopt?.(json, { renew: random.chance(0.5) });
   if (!held) return;
-  const observe = () => record.observed(op, held, weightOf(held, choice));
+  const observe = () => record.observed(op, held, weightOf(held, lockRequest));
   observe();
   record.note({ type: "extending", op, ttlMs });
-  await unlessFaulty(held.extend());
+  await ignoreFaultErrors(held.extend());
   observe();
   await sleep(adopter, random.magnitude(0.2, 5) * holdMs);
   observe();
@@ -50,8 +50,8 @@ async function adopt(
  * Closes the caller's client, as in a graceful shutdown. The client's other callers lose their leases and pending
  * waits.
  */
-export async function restart({ client, library, record }: Caller): Promise<void> {
+export async function restartClient({ client, library, record }: Caller): Promise<void> {
   if (!library.restart) return;
   record.note({ type: "fault", what: "close()", breaks: "nothing", client: client.name, feltMs: 0 });
-  await unlessFaulty(library.restart());
+  await ignoreFaultErrors(library.restart());
 }

@@ -1,7 +1,7 @@
 import type { Random, SimulatedClient, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
 import type { Library } from "./lock-implementation.ts";
 import type { ClientRecorder } from "./recorder.ts";
-import type { Habits } from "./scenarios.ts";
+import type { CallerBehavior } from "./scenarios.ts";
 
 /** A client and the library instance its callers share. */
 export interface Process {
@@ -12,14 +12,14 @@ export interface Process {
 
 /** One sequence of operations in a process. */
 export interface Caller extends Process {
-  readonly habits: Habits;
+  readonly behavior: CallerBehavior;
   readonly random: Random;
   /** Simulated time, free of clock errors. */
   readonly time: VirtualTime;
   /** Processes this caller can hand a lease to. */
   readonly peers: readonly Process[];
   /** Runs work concurrently with the callers. An error fails the run. */
-  spawn(process: Process, work: () => Promise<void>): void;
+  spawn(process: Process, task: () => Promise<void>): void;
   /** True once no new operations may start. */
   done(): boolean;
 }

@@ -1,13 +1,13 @@
 import type * as core from "../../packages/sdk/core/index.ts";
 import type * as cron from "../../packages/sdk/cron/index.ts";
-import type { Joining, Subject } from "./lock-implementation.ts";
+import type { ClientContext, LockImplementation } from "./lock-implementation.ts";
 import { PRIMITIVES } from "./primitives.ts";
 import { watchServer } from "./server-states.ts";
-import { sharded } from "./shards.ts";
+import { shardedStore } from "./shards.ts";
 import { createUpdates } from "./updates.ts";
 
 /** The code under test: the real source or a mutant. */
-export type Code = Pick<
+export type CodeUnderTest = Pick<
   typeof core,
   "createGuard" | "createLocks" | "foundQuorum" | "quorumStore" | "restStore" | "systemClock"
 > &
@@ -15,23 +15,26 @@ export type Code = Pick<
 
 export const NAMESPACE = "sim";
 /** A few round trips for the slowest client. */
-export const PROMPT_MS = 1000;
+export const PROMPT_RESPONSE_MS = 1000;
 /** The longest message delay or request timeout, plus a margin. */
-export const FELT_MS = 6000;
+export const FAULT_AFTERMATH_MS = 6000;
 /** A response takes up to 45 ms. A multi-lock lease may need two more round trips for its last lock. */
-const TRAVEL_MS = 300;
+const MAX_LATENCY_MS = 300;
 /** One second plus a round trip, and another round trip if the server lost its scripts. */
 const RECOVERY_MS = 1200;
 /** The time limit for a request, including retries, plus a margin. */
-const TRY_MS = 5500;
+const REQUEST_TIME_LIMIT_MS = 5500;
 /** The default request size limit of proxies. */
 const MAX_REQUEST_BYTES = 2 ** 20;
-const VALUES_KEPT_MS = 60_000;
+const VALUE_TTL_MS = 60_000;
 
-type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "record">>;
+type StoreContext = Pick<ClientContext, "client" | "random"> & Partial<Pick<ClientContext, "record">>;
 
 /** Creates this client's store for each server. */
-export function connect(sdk: Pick<Code, "restStore">, { client, random, record }: Own): core.Store[] {
+export function createStores(
+  sdk: Pick<CodeUnderTest, "restStore">,
+  { client, random, record }: StoreContext,
+): core.Store[] {
   const { urls, clock } = client;
   const timeoutMs = Math.ceil(random.magnitude(300, 5000));
   const fetch: typeof globalThis.fetch = (input, init) => {
@@ -43,49 +46,54 @@ export function connect(sdk: Pick<Code, "restStore">, { client, random, record }
 }
 
 export function openLocks(
-  sdk: Pick<Code, "createLocks">,
+  sdk: Pick<CodeUnderTest, "createLocks">,
   store: core.Store,
-  { client, record }: Own,
-  hear?: core.EventListener,
+  { client, record }: StoreContext,
+  listener?: core.EventListener,
 ): core.Locks {
   const onEvent = (event: core.LockEvent) => {
     if (event.type === "extended") record?.renewed(event.name, event.fence);
-    hear?.(event);
+    listener?.(event);
   };
   return sdk.createLocks({ store, clock: client.clock, namespace: NAMESPACE, onEvent });
 }
 
-export function holdfast(sdk: Pick<Code, "createGuard" | "createLocks" | "restStore">): Subject {
+export function holdfast(
+  sdk: Pick<CodeUnderTest, "createGuard" | "createLocks" | "restStore">,
+): LockImplementation {
   const updates = createUpdates();
   return {
-    connect(joining) {
-      const { clock } = joining.client;
-      const stores = connect(sdk, joining);
-      const store = stores.length > 1 ? sharded(stores) : (stores[0] as core.Store);
-      const elsewhere = sdk.createLocks({ store, clock, namespace: "other" });
-      const guard = sdk.createGuard({ store, clock, keepMs: VALUES_KEPT_MS });
-      let locks = openLocks(sdk, store, joining);
+    connect(context) {
+      const { clock } = context.client;
+      const stores = createStores(sdk, context);
+      const store = stores.length > 1 ? shardedStore(stores) : (stores[0] as core.Store);
+      const otherNamespaceLocks = sdk.createLocks({ store, clock, namespace: "other" });
+      const guard = sdk.createGuard({ store, clock, keepMs: VALUE_TTL_MS });
+      let locks = openLocks(sdk, store, context);
       return {
-        choose(habits, random) {
-          const choice = PRIMITIVES[joining.primitive](locks, habits, random);
-          return joining.primitive === "update" ? updates.choose(locks, choice, stores.length) : choice;
+        choose(behavior, random) {
+          const lockRequest = PRIMITIVES[context.primitive](locks, behavior, random);
+          return context.primitive === "update"
+            ? updates.choose(locks, lockRequest, stores.length)
+            : lockRequest;
         },
         adopt: (json, options) => locks.adopt(json, options),
-        nestElsewhere: (held) => elsewhere.acquire(held.name, { within: held as core.Lease }),
-        write: ({ name, fence }, value) => guard.set(name, value, { fence, ttlMs: VALUES_KEPT_MS }),
+        nestInOtherNamespace: (held) =>
+          otherNamespaceLocks.acquire(held.name, { within: held as core.Lease }),
+        write: ({ name, fence }, value) => guard.set(name, value, { fence, ttlMs: VALUE_TTL_MS }),
         restart() {
-          const old = locks;
-          locks = openLocks(sdk, store, joining);
-          return old.close();
+          const oldLocks = locks;
+          locks = openLocks(sdk, store, context);
+          return oldLocks.close();
         },
       };
     },
-    measures: {
-      promptMs: PROMPT_MS,
-      aftermathMs: FELT_MS,
-      travelMs: TRAVEL_MS,
+    checkOptions: {
+      promptMs: PROMPT_RESPONSE_MS,
+      aftermathMs: FAULT_AFTERMATH_MS,
+      travelMs: MAX_LATENCY_MS,
       recoveryMs: RECOVERY_MS,
-      tryMs: TRY_MS,
+      tryMs: REQUEST_TIME_LIMIT_MS,
       skipsDead: true,
       handsOn: true,
       placesEnd: true,

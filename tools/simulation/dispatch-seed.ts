@@ -1,13 +1,13 @@
 import * as core from "../../packages/sdk/core/index.ts";
 import * as cron from "../../packages/sdk/cron/index.ts";
-import type { Code } from "./code-under-test.ts";
+import type { CodeUnderTest } from "./code-under-test.ts";
 import { runCronSeed } from "./cron/run-cron-seed.ts";
 import { runQuorumSeed } from "./quorum/run-quorum-seed.ts";
 import { type RunOptions, type RunResult, runSeed } from "./run-seed.ts";
 
-export const CODE: Code = { ...core, ...cron };
+export const REAL_CODE: CodeUnderTest = { ...core, ...cron };
 
-export function runKind(code: Code, options: RunOptions): Promise<RunResult> {
+export function dispatchSeed(code: CodeUnderTest, options: RunOptions): Promise<RunResult> {
   const { primitive } = options;
   if (primitive === "quorum") return runQuorumSeed(code, options);
   if (primitive === "cron" || primitive === "once") return runCronSeed(code, { ...options, primitive });

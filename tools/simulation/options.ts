@@ -1,15 +1,15 @@
 import { parseArgs } from "node:util";
 import { FAULT_KINDS, type FaultKind } from "../../packages/dev/testing/simulation/index.ts";
-import { KINDS, type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
-import { SCENE_NAMES, type SceneName } from "./scenarios.ts";
+import { PRIMITIVE_NAMES, SIMULATION_KINDS, type SimulationKind } from "./primitives.ts";
+import { SCENARIO_NAMES, type ScenarioName } from "./scenarios.ts";
 
 export interface SimulateOptions {
   readonly seeds: number;
   readonly from: number;
   /** What to simulate. Default: a lock type chosen by the seed. */
-  readonly primitive: Kind | undefined;
+  readonly primitive: SimulationKind | undefined;
   /** Default: chosen by the seed. */
-  readonly scene: SceneName | undefined;
+  readonly scene: ScenarioName | undefined;
   readonly faults: readonly FaultKind[];
   readonly mutants: boolean;
   /** Runs only this mutant. */
@@ -23,7 +23,7 @@ export const USAGE = `npm run simulate -- [options]
   --from N         the first seed (default 1)
   --primitive P    ${PRIMITIVE_NAMES.join(", ")}; default: each seed has one of them.
                    quorum: over 3 or 5 servers; cron, once: the functions of holdfast/cron
-  --scene S        ${SCENE_NAMES.join(", ")}; default: each seed has one of them
+  --scene S        ${SCENARIO_NAMES.join(", ")}; default: each seed has one of them
   --faults LIST    all (default), none, or some of: ${FAULT_KINDS.join(", ")}
   --mutants        test each deliberate bug in the scripts and the SDK, and show which seed finds it
   --mutant NAME    the same for one of these bugs
@@ -47,32 +47,35 @@ export function parseOptions(args: readonly string[]): SimulateOptions | "help" 
   });
   if (values.help) return "help";
   return {
-    seeds: whole("--seeds", values.seeds, 1, 10_000_000),
-    from: whole("--from", values.from, 0, Number.MAX_SAFE_INTEGER),
-    primitive: values.primitive === undefined ? undefined : oneOf("--primitive", values.primitive, KINDS),
-    scene: values.scene === undefined ? undefined : oneOf("--scene", values.scene, SCENE_NAMES),
-    faults: faultList(values.faults),
+    seeds: parseInteger("--seeds", values.seeds, 1, 10_000_000),
+    from: parseInteger("--from", values.from, 0, Number.MAX_SAFE_INTEGER),
+    primitive:
+      values.primitive === undefined
+        ? undefined
+        : parseChoice("--primitive", values.primitive, SIMULATION_KINDS),
+    scene: values.scene === undefined ? undefined : parseChoice("--scene", values.scene, SCENARIO_NAMES),
+    faults: parseFaults(values.faults),
     mutants: values.mutants || values.mutant !== undefined,
     mutant: values.mutant,
-    jobs: whole("--jobs", values.jobs, 1, 64),
+    jobs: parseInteger("--jobs", values.jobs, 1, 64),
   };
 }
 
-function whole(name: string, text: string, least: number, most: number): number {
+function parseInteger(name: string, text: string, min: number, max: number): number {
   const value = Number(text);
-  if (text === "" || !Number.isInteger(value) || value < least || value > most)
-    throw new Error(`${name} must be a whole number from ${least} to ${most}.`);
+  if (text === "" || !Number.isInteger(value) || value < min || value > max)
+    throw new Error(`${name} must be a whole number from ${min} to ${max}.`);
   return value;
 }
 
-function oneOf<Name extends string>(option: string, text: string, names: readonly Name[]): Name {
+function parseChoice<Name extends string>(option: string, text: string, names: readonly Name[]): Name {
   const found = names.find((name) => name === text);
   if (!found) throw new Error(`${option}: ${text} is none of ${names.join(", ")}.`);
   return found;
 }
 
-function faultList(text: string): readonly FaultKind[] {
+function parseFaults(text: string): readonly FaultKind[] {
   if (text === "all") return FAULT_KINDS;
   if (text === "none") return [];
-  return text.split(",").map((name) => oneOf("--faults", name, FAULT_KINDS));
+  return text.split(",").map((name) => parseChoice("--faults", name, FAULT_KINDS));
 }

@@ -3,12 +3,12 @@ import { Worker } from "node:worker_threads";
 import type { RunOptions, RunResult } from "./run-seed.ts";
 
 /** A run's result without its history. Rerun the seed to get the history. */
-export type Outcome = Omit<RunResult, "history">;
+export type RunOutcome = Omit<RunResult, "history">;
 
 export type Thread = ReturnType<typeof openThread>;
 
 /** A run usually takes about a second. */
-const LIMIT_MS = 120_000;
+const RUN_TIMEOUT_MS = 120_000;
 
 /**
  * Opens a worker thread that runs seeds. The thread is replaced if a seed hangs.
@@ -23,19 +23,27 @@ export function openThread(mutant?: string) {
   };
   return {
     /** @throws Error if the run itself could not be executed. */
-    async run(run: RunOptions): Promise<Outcome> {
+    async run(run: RunOptions): Promise<RunOutcome> {
       worker ??= new Worker(new URL("./seed-worker.ts", import.meta.url), { workerData: mutant });
       worker.postMessage(run);
-      const limit = AbortSignal.timeout(LIMIT_MS);
+      const timeoutSignal = AbortSignal.timeout(RUN_TIMEOUT_MS);
       try {
-        const [outcome] = await once(worker, "message", { signal: limit });
+        const [outcome] = await once(worker, "message", { signal: timeoutSignal });
         return outcome;
       } catch (error) {
         await close();
-        if (!limit.aborted) throw error;
+        if (!timeoutSignal.aborted) throw error;
         const { seed, primitive = "mutex" } = run;
-        const hangs = { promise: "hangs", at: 0, ops: [], text: `seed ${seed} did not finish` };
-        return { seed, primitive, cycles: 0, simulatedMs: 0, events: 0, injected: [], violations: [hangs] };
+        const hangViolation = { promise: "hangs", at: 0, ops: [], text: `seed ${seed} did not finish` };
+        return {
+          seed,
+          primitive,
+          cycles: 0,
+          simulatedMs: 0,
+          events: 0,
+          injected: [],
+          violations: [hangViolation],
+        };
       }
     },
     close,
@@ -46,13 +54,13 @@ export function openThread(mutant?: string) {
 export async function runAll(
   runs: readonly RunOptions[],
   jobs: number,
-  onOutcome: (outcome: Outcome, run: RunOptions) => void,
+  onOutcome: (outcome: RunOutcome, run: RunOptions) => void,
 ): Promise<void> {
-  const left = runs.values();
-  const work = async () => {
+  const pendingRuns = runs.values();
+  const runWorker = async () => {
     const thread = openThread();
-    for (const run of left) onOutcome(await thread.run(run), run);
+    for (const run of pendingRuns) onOutcome(await thread.run(run), run);
     await thread.close();
   };
-  await Promise.all(Array.from({ length: jobs }, work));
+  await Promise.all(Array.from({ length: jobs }, runWorker));
 }

@@ -8,36 +8,36 @@ import type {
   RequestOptions,
   TryAcquireOptions,
 } from "../../packages/sdk/core/index.ts";
-import type { Habits } from "./scenarios.ts";
+import type { CallerBehavior } from "./scenarios.ts";
 
 /** A lease, or an object based on one. */
-export type Held = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "release"> &
+export type HeldLease = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "release"> &
   Partial<Pick<Lease, "extend" | "mode" | "names" | "toJSON">>;
 
-export type Verb = "acquire" | "tryAcquire" | "request";
+export type AcquireMethod = "acquire" | "tryAcquire" | "request";
 
 /** One way to request a lock. Each operation picks one at random. */
-export interface Choice {
+export interface LockRequest {
   readonly names: readonly string[];
   readonly capacity: number;
   readonly weight: number;
-  acquire(options: AcquireOptions): Promise<Held>;
-  tryAcquire?(options: TryAcquireOptions): Promise<Held | null>;
-  request?(options: RequestOptions, fn: (held: Held) => Promise<void>): Promise<void>;
+  acquire(options: AcquireOptions): Promise<HeldLease>;
+  tryAcquire?(options: TryAcquireOptions): Promise<HeldLease | null>;
+  request?(options: RequestOptions, fn: (held: HeldLease) => Promise<void>): Promise<void>;
   /** Changes the lease's weight. Throws the lock's error if the change is rejected. */
-  convert?(held: Held, weight: number): Promise<unknown>;
+  convert?(held: HeldLease, weight: number): Promise<unknown>;
   /** Reacquires the same lock within the lease. */
-  nest?(held: Held): Promise<Held>;
+  nest?(held: HeldLease): Promise<HeldLease>;
   /** The methods that callers choose from. Default: all available. */
-  readonly verbs?: readonly Verb[];
+  readonly methods?: readonly AcquireMethod[];
   /** Always queues and waits without a timeout, regardless of the options. */
-  readonly patient?: boolean;
+  readonly waitsForever?: boolean;
 }
 
-export type Primitive = (locks: Locks, habits: Habits, random: Random) => Choice;
+export type Primitive = (locks: Locks, behavior: CallerBehavior, random: Random) => LockRequest;
 
 /** The capacity of a read/write lock. A writer takes all of it. */
-const READ_WRITE = 1_000_000_000;
+const READ_WRITE_CAPACITY = 1_000_000_000;
 
 const mutex: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);
@@ -54,15 +54,15 @@ const mutex: Primitive = (locks, { names }, random) => {
 const rw: Primitive = (locks, { names, exclusive }, random) => {
   const name = random.pick(names);
   const { read, write, downgrade, upgrade } = locks.readWrite(name);
-  const reading = !random.chance(exclusive);
+  const isReader = !random.chance(exclusive);
   return {
-    ...verbs(reading ? read : write),
+    ...pickMethods(isReader ? read : write),
     names: [name],
-    capacity: READ_WRITE,
-    weight: reading ? 1 : READ_WRITE,
+    capacity: READ_WRITE_CAPACITY,
+    weight: isReader ? 1 : READ_WRITE_CAPACITY,
     // The granted object is the lease itself.
     convert: (held, weight) => (weight === 1 ? downgrade : upgrade)(held as Lease),
-    nest: (held) => (reading ? read : write).acquire({ within: held as Lease }),
+    nest: (held) => (isReader ? read : write).acquire({ within: held as Lease }),
   };
 };
 
@@ -81,17 +81,22 @@ const semaphore: Primitive = (locks, { names, exclusive, permits }, random) => {
 };
 
 /** Multi-lock acquires that compete with single-lock acquires. */
-const many: Primitive = (locks, habits, random) => {
-  if (random.chance(0.4)) return mutex(locks, habits, random);
-  const { names } = habits;
-  const wanted = names.filter(() => random.chance(0.5));
-  const several = shuffled(wanted.length > 0 ? wanted : names, random);
-  return { names: several, capacity: 1, weight: 1, acquire: (options) => locks.acquireAll(several, options) };
+const many: Primitive = (locks, behavior, random) => {
+  if (random.chance(0.4)) return mutex(locks, behavior, random);
+  const { names } = behavior;
+  const selected = names.filter(() => random.chance(0.5));
+  const lockNames = shuffled(selected.length > 0 ? selected : names, random);
+  return {
+    names: lockNames,
+    capacity: 1,
+    weight: 1,
+    acquire: (options) => locks.acquireAll(lockNames, options),
+  };
 };
 
 /** Falls back to a mutex in scenarios with so many locks that requesting half would make the call too large. */
-const update: Primitive = (locks, habits, random) =>
-  (habits.names.length > MAX_CHANGED_NAMES ? mutex : many)(locks, habits, random);
+const update: Primitive = (locks, behavior, random) =>
+  (behavior.names.length > MAX_CHANGED_NAMES ? mutex : many)(locks, behavior, random);
 
 const election: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);
@@ -99,29 +104,29 @@ const election: Primitive = (locks, { names }, random) => {
     names: [name],
     capacity: 1,
     weight: 1,
-    patient: true,
+    waitsForever: true,
     async acquire({ ttlMs, signal, metadata }) {
       const leadership = await locks.election(name).campaign({
         ...(ttlMs !== undefined && { ttlMs }),
         ...(signal && { signal }),
         ...(metadata !== undefined && { metadata }),
       });
-      const { fence, signal: over, remainingMs, resign } = leadership;
-      return { name, fence, signal: over, remainingMs, release: resign };
+      const { fence, signal: lostSignal, remainingMs, resign } = leadership;
+      return { name, fence, signal: lostSignal, remainingMs, release: resign };
     },
   };
 };
 
 function shuffled(names: readonly string[], random: Random): string[] {
-  const drawn = names.map((name) => ({ name, place: random.between(0, 1) }));
-  return drawn.sort((a, b) => a.place - b.place).map(({ name }) => name);
+  const keyed = names.map((name) => ({ name, sortKey: random.between(0, 1) }));
+  return keyed.sort((a, b) => a.sortKey - b.sortKey).map(({ name }) => name);
 }
 
-function verbs({
+function pickMethods({
   acquire,
   tryAcquire,
   request,
-}: LockVerbs): Pick<Choice, "acquire" | "tryAcquire" | "request"> {
+}: LockVerbs): Pick<LockRequest, "acquire" | "tryAcquire" | "request"> {
   return { acquire, tryAcquire, request };
 }
 
@@ -131,5 +136,5 @@ export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];
 
 /** What a run can simulate: a lock type, a quorum, or jobs. */
-export const KINDS = [...PRIMITIVE_NAMES, "quorum", "cron", "once"] as const;
-export type Kind = (typeof KINDS)[number];
+export const SIMULATION_KINDS = [...PRIMITIVE_NAMES, "quorum", "cron", "once"] as const;
+export type SimulationKind = (typeof SIMULATION_KINDS)[number];

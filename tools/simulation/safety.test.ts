@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { CHECKS } from "../../packages/dev/testing/history/index.ts";
-import type { Outcome } from "./pool.ts";
-import { add, newTotals } from "./report.ts";
+import type { RunOutcome } from "./pool.ts";
+import { addOutcome, newTotals } from "./report.ts";
 
 function failsRun(promise: string): boolean {
   const totals = newTotals();
   const violations = [{ promise, at: 0, ops: [], text: "" }];
-  const outcome: Outcome = {
+  const outcome: RunOutcome = {
     seed: 1,
     primitive: "mutex",
     cycles: 1,
@@ -15,7 +15,7 @@ function failsRun(promise: string): boolean {
     injected: [],
     violations,
   };
-  add(totals, outcome);
+  addOutcome(totals, outcome);
   return totals.failed === 1;
 }
 

@@ -6,7 +6,7 @@ import type { Violation } from "../../packages/dev/testing/history/index.ts";
  *
  * All other checks are safety checks, which do fail the run.
  */
-const OF_TIMING: ReadonlySet<string> = new Set([
+const TIMING_CHECKS: ReadonlySet<string> = new Set([
   "availability",
   "claims",
   "last-look",
@@ -23,11 +23,11 @@ const OF_TIMING: ReadonlySet<string> = new Set([
   "wake-ups",
 ]);
 
-export function isOfSafety({ promise }: Violation): boolean {
-  return !OF_TIMING.has(promise);
+export function isSafetyViolation({ promise }: Violation): boolean {
+  return !TIMING_CHECKS.has(promise);
 }
 
 /** Returns the safety violations, or the timing violations if there are none. */
-export function gravestOf(violations: readonly Violation[]): readonly Violation[] {
-  return violations.some(isOfSafety) ? violations.filter(isOfSafety) : violations;
+export function mostSevereViolations(violations: readonly Violation[]): readonly Violation[] {
+  return violations.some(isSafetyViolation) ? violations.filter(isSafetyViolation) : violations;
 }

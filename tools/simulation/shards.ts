@@ -6,7 +6,7 @@ export function shardOf(nameOrKey: string, shards: number): number {
 }
 
 /** Spreads locks across multiple servers, like Redis Cluster, and receives messages from all of them. */
-export function sharded(stores: readonly Store[]): Store {
+export function shardedStore(stores: readonly Store[]): Store {
   const slotOf = (key: string) => shardOf(key, stores.length);
   return {
     slotOf,
@@ -16,16 +16,16 @@ export function sharded(stores: readonly Store[]): Store {
       return (stores[slot] as Store).run(script, keys, args, options);
     },
     async subscribe(channel, onMessage, signal) {
-      const all = new AbortController();
-      const end = () => all.abort();
-      signal.addEventListener("abort", end, { once: true });
+      const controller = new AbortController();
+      const abortAll = () => controller.abort();
+      signal.addEventListener("abort", abortAll, { once: true });
       try {
         const streams = await Promise.all(
-          stores.map((one) => one.subscribe?.(channel, onMessage, all.signal)),
+          stores.map((store) => store.subscribe?.(channel, onMessage, controller.signal)),
         );
-        return { closed: Promise.race(streams.map((stream) => stream?.closed)).then(end) };
+        return { closed: Promise.race(streams.map((stream) => stream?.closed)).then(abortAll) };
       } catch (error) {
-        end();
+        abortAll();
         throw error;
       }
     },

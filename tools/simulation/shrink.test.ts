@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { FaultKind, InjectedFault } from "../../packages/dev/testing/simulation/index.ts";
 import type { RunOptions, RunResult } from "./run-seed.ts";
-import { shorten } from "./shrink.ts";
+import { shrinkRun } from "./shrink.ts";
 
 const KINDS: readonly FaultKind[] = ["delay", "lose-reply", "repeat"];
 const CLIENTS = ["a", "b"] as const;
@@ -26,16 +26,16 @@ function failsWith(...needed: readonly (InjectedFault | undefined)[]) {
   return { rerun, runs: () => runs };
 }
 
-describe("shorten", () => {
+describe("shrinkRun", () => {
   it("keeps only the faults needed to reproduce the failure", async () => {
     const { rerun } = failsWith(tenth, twentyThird);
-    const { injected } = await shorten({ seed: 1 }, "exclusion", rerun, 100);
+    const { injected } = await shrinkRun({ seed: 1 }, "exclusion", rerun, 100);
     expect(injected).toEqual([tenth, twentyThird]);
   });
 
   it("stops at the rerun limit and still returns a failing run", async () => {
     const { rerun, runs } = failsWith(tenth, twentyThird);
-    const { injected, violations } = await shorten({ seed: 1 }, "exclusion", rerun, 5);
+    const { injected, violations } = await shrinkRun({ seed: 1 }, "exclusion", rerun, 5);
     // The final confirmation run doesn't count toward the limit.
     expect(runs()).toBeLessThanOrEqual(7);
     expect(injected.length).toBeLessThan(FAULTS.length);
@@ -43,7 +43,7 @@ describe("shorten", () => {
   });
 
   it("removes all faults if the failure reproduces without them", async () => {
-    const { injected } = await shorten({ seed: 1 }, "exclusion", failsWith().rerun, 100);
+    const { injected } = await shrinkRun({ seed: 1 }, "exclusion", failsWith().rerun, 100);
     expect(injected).toEqual([]);
   });
 });

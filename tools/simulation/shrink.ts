@@ -2,54 +2,56 @@ import type { Violation } from "../../packages/dev/testing/history/index.ts";
 import type { InjectedFault } from "../../packages/dev/testing/simulation/index.ts";
 import type { RunOptions, RunResult } from "./run-seed.ts";
 
-function firstOf({ violations }: RunResult, promise: string): Violation | undefined {
-  return violations.find((violation) => violation.promise === promise);
+function firstViolation({ violations }: RunResult, checkName: string): Violation | undefined {
+  return violations.find((violation) => violation.promise === checkName);
 }
 
 /**
  * Reproduces a failure with as few faults as possible, within a run budget. Removes faults after the violation first,
  * then entire fault types and clients, then smaller groups.
  */
-export async function shorten(
+export async function shrinkRun(
   run: RunOptions,
-  promise: string,
+  checkName: string,
   rerun: (run: RunOptions) => Promise<RunResult>,
-  mostRuns: number,
+  maxRuns: number,
 ): Promise<RunResult> {
   const without = new Set(run.without);
-  const again = (more: Iterable<string> = []) => rerun({ ...run, without: new Set([...without, ...more]) });
-  let best = await again();
+  const rerunWithout = (extraIds: Iterable<string> = []) =>
+    rerun({ ...run, without: new Set([...without, ...extraIds]) });
+  let best = await rerunWithout();
   let runs = 1;
-  const matter = () => best.injected.filter(({ id }) => !without.has(id));
+  const remainingFaults = () => best.injected.filter(({ id }) => !without.has(id));
 
   /** Drops faults after the violation, since they can't have caused it. */
-  function cut(): void {
-    const at = firstOf(best, promise)?.at ?? Number.POSITIVE_INFINITY;
+  function dropLaterFaults(): void {
+    const at = firstViolation(best, checkName)?.at ?? Number.POSITIVE_INFINITY;
     for (const { id, atMs } of best.injected) if (atMs > at) without.add(id);
   }
 
-  async function leaveOut(which: (fault: InjectedFault) => boolean): Promise<void> {
-    const ids = matter()
-      .filter(which)
+  async function tryOmitting(predicate: (fault: InjectedFault) => boolean): Promise<void> {
+    const ids = remainingFaults()
+      .filter(predicate)
       .map(({ id }) => id);
-    if (ids.length === 0 || runs >= mostRuns) return;
+    if (ids.length === 0 || runs >= maxRuns) return;
     runs++;
-    const result = await again(ids);
-    if (!firstOf(result, promise)) return;
+    const result = await rerunWithout(ids);
+    if (!firstViolation(result, checkName)) return;
     best = result;
     for (const id of ids) without.add(id);
-    cut();
+    dropLaterFaults();
   }
 
-  cut();
-  for (const kind of new Set(matter().map((fault) => fault.kind)))
-    await leaveOut((fault) => fault.kind === kind);
-  for (const client of new Set(matter().map((fault) => fault.client)))
-    await leaveOut((fault) => fault.client === client);
-  const still = async (more: ReadonlySet<string>) => firstOf(await again(more), promise) !== undefined;
-  for (const id of await shrink(matter(), still, mostRuns - runs)) without.add(id);
-  const shortened = await again();
-  return firstOf(shortened, promise) ? shortened : best;
+  dropLaterFaults();
+  for (const kind of new Set(remainingFaults().map((fault) => fault.kind)))
+    await tryOmitting((fault) => fault.kind === kind);
+  for (const client of new Set(remainingFaults().map((fault) => fault.client)))
+    await tryOmitting((fault) => fault.client === client);
+  const failsWithout = async (extraIds: ReadonlySet<string>) =>
+    firstViolation(await rerunWithout(extraIds), checkName) !== undefined;
+  for (const id of await deltaDebug(remainingFaults(), failsWithout, maxRuns - runs)) without.add(id);
+  const minimized = await rerunWithout();
+  return firstViolation(minimized, checkName) ? minimized : best;
 }
 
 /**
@@ -58,35 +60,35 @@ export async function shorten(
  *
  * @returns the IDs of the omitted faults.
  */
-async function shrink(
+async function deltaDebug(
   injected: readonly InjectedFault[],
   stillFails: (without: ReadonlySet<string>) => Promise<boolean>,
-  mostRuns: number,
+  maxRuns: number,
 ): Promise<ReadonlySet<string>> {
-  let needed = injected.map(({ id }) => id);
-  const all = new Set(needed);
-  const complement = (kept: readonly string[]) => {
-    const without = new Set(all);
-    for (const id of kept) without.delete(id);
-    return without;
+  let neededIds = injected.map(({ id }) => id);
+  const allIds = new Set(neededIds);
+  const complement = (keptIds: readonly string[]) => {
+    const omittedIds = new Set(allIds);
+    for (const id of keptIds) omittedIds.delete(id);
+    return omittedIds;
   };
   let runs = 0;
-  for (let pieces = 2; needed.length > 0 && runs < mostRuns; ) {
-    const size = Math.ceil(needed.length / pieces);
+  for (let chunkCount = 2; neededIds.length > 0 && runs < maxRuns; ) {
+    const size = Math.ceil(neededIds.length / chunkCount);
     let smaller: string[] | undefined;
-    for (let from = 0; from < needed.length && runs < mostRuns && !smaller; from += size) {
-      const rest = [...needed.slice(0, from), ...needed.slice(from + size)];
+    for (let from = 0; from < neededIds.length && runs < maxRuns && !smaller; from += size) {
+      const rest = [...neededIds.slice(0, from), ...neededIds.slice(from + size)];
       runs++;
       if (await stillFails(complement(rest))) smaller = rest;
     }
     if (smaller) {
-      needed = smaller;
-      pieces = Math.max(pieces - 1, 2);
+      neededIds = smaller;
+      chunkCount = Math.max(chunkCount - 1, 2);
     } else if (size > 1) {
-      pieces = Math.min(pieces * 2, needed.length);
+      chunkCount = Math.min(chunkCount * 2, neededIds.length);
     } else {
       break;
     }
   }
-  return complement(needed);
+  return complement(neededIds);
 }

@@ -2,17 +2,17 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
-import { CODE, runKind } from "./dispatch-seed.ts";
+import { dispatchSeed, REAL_CODE } from "./dispatch-seed.ts";
 import { PRIMITIVE_NAMES } from "./primitives.ts";
-import { SCENE_NAMES } from "./scenarios.ts";
-import { told } from "./seeds.ts";
+import { SCENARIO_NAMES } from "./scenarios.ts";
+import { formatViolations } from "./seeds.ts";
 
 describe("a seeded simulation", () => {
   it.each(["mutex", "quorum", "cron", "once"] as const)(
     "produces an identical run for the same seed: %s",
     { timeout: 60_000 },
     async (primitive) => {
-      const run = (seed: number) => runKind(CODE, { seed, primitive });
+      const run = (seed: number) => dispatchSeed(REAL_CODE, { seed, primitive });
       const first = await run(3);
       expect(await run(3)).toEqual(first);
       expect(await run(4)).not.toEqual({ ...first, seed: 4 });
@@ -22,7 +22,7 @@ describe("a seeded simulation", () => {
   it("sets no real timers, even when simulating a Worker whose clock freezes during computation", async () => {
     const setTimeout = vi.spyOn(globalThis, "setTimeout");
     onTestFinished(() => setTimeout.mockRestore());
-    const run = await runKind(CODE, {
+    const run = await dispatchSeed(REAL_CODE, {
       seed: 8,
       primitive: "mutex",
       scene: "serverless",
@@ -36,7 +36,9 @@ describe("a seeded simulation", () => {
     timeout: 60_000,
   }, async () => {
     expect(
-      told(await runKind(CODE, { seed: 49, primitive: "semaphore", scene: "busy", faults: [] })),
+      formatViolations(
+        await dispatchSeed(REAL_CODE, { seed: 49, primitive: "semaphore", scene: "busy", faults: [] }),
+      ),
     ).toEqual([]);
   });
 
@@ -44,8 +46,8 @@ describe("a seeded simulation", () => {
     "serves all waiters in order if no faults are injected: %s",
     { timeout: 60_000 },
     async (primitive) => {
-      const run = await runKind(CODE, { seed: 11, primitive, scene: "busy", faults: [] });
-      expect(told(run)).toEqual([]);
+      const run = await dispatchSeed(REAL_CODE, { seed: 11, primitive, scene: "busy", faults: [] });
+      expect(formatViolations(run)).toEqual([]);
       expect(run.injected).toEqual([]);
       expect(run.cycles).toBeGreaterThan(20);
       // The history as recorded by a client that can't inspect the server.
@@ -59,6 +61,6 @@ describe("a seeded simulation", () => {
 const document = await readFile(new URL("../../docs/maintainers/simulation.md", import.meta.url), "utf8");
 
 it("docs/maintainers/simulation.md lists every fault type and scenario", () => {
-  const rows = [...FAULT_KINDS, ...SCENE_NAMES].filter((kind) => !document.includes(`\n| \`${kind}\` | `));
+  const rows = [...FAULT_KINDS, ...SCENARIO_NAMES].filter((kind) => !document.includes(`\n| \`${kind}\` | `));
   expect(rows).toEqual([]);
 });

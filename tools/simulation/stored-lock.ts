@@ -2,9 +2,9 @@ import type { ServerHolder, ServerWaiter } from "../../packages/dev/testing/hist
 
 // Parses a lock's stored state independently of the Lua scripts.
 
-const RECORD =
+const RECORD_PATTERN =
   /^(\S+) (\d+) (\d+) (\d+) (\d+) (\d+) (\S+) (\S+) (\d+) (\S+) (?:\S+ ){2}\d+ (\d+) \d+ (\d+) (\d+) (.+)$/;
-const UNUSED = "unused 1 0 0 0 0 - - 0 - - - 0 0 0 0 0 -";
+const EMPTY_RECORD = "unused 1 0 0 0 0 - - 0 - - - 0 0 0 0 0 -";
 
 /** The raw contents of a lock's keys. */
 export interface StoredKeys {
@@ -16,7 +16,7 @@ export interface StoredKeys {
 }
 
 /** A lock's parsed state. Timestamps use the server's clock. */
-export interface StoredName {
+export interface StoredLock {
   readonly capacity: number;
   readonly fence: number;
   readonly closedUntil: number;
@@ -24,33 +24,36 @@ export interface StoredName {
   readonly queue: readonly ServerWaiter[];
   readonly aside: readonly ServerWaiter[];
   /** Whether the record refers to holders or waiters stored in separate keys. */
-  readonly countsOn: { readonly holders: boolean; readonly queue: boolean };
+  readonly usesSeparateKeys: { readonly holders: boolean; readonly queue: boolean };
 }
 
 /** @throws Error for a record in an unknown format. */
-export function readName({ record, holders, queue }: StoredKeys): StoredName {
-  const fields = readRecord(record ?? UNUSED);
-  const shared = fields.kind === "mutex" ? undefined : readShared(fields.metadata);
-  const inRecord = shared?.holders ?? (fields.attempt === "-" ? [] : [holderOfMutex(fields)]);
-  const ignored = new Set([...(shared?.hidden ?? []), ...inRecord.map(({ attempt }) => attempt)]);
-  const hashedWeight = shared ? fields.used - shared.added : 0;
-  const inHash =
-    hashedWeight > 0 ? pairs(holders).filter(([attempt, value]) => value && !ignored.has(attempt)) : [];
+export function parseStoredLock({ record, holders, queue }: StoredKeys): StoredLock {
+  const fields = parseRecord(record ?? EMPTY_RECORD);
+  const shared = fields.kind === "mutex" ? undefined : parseSharedMetadata(fields.metadata);
+  const recordHolders = shared?.holders ?? (fields.attempt === "-" ? [] : [mutexHolder(fields)]);
+  const ignored = new Set([...(shared?.hidden ?? []), ...recordHolders.map(({ attempt }) => attempt)]);
+  const overflowWeight = shared ? fields.used - shared.added : 0;
+  const hashEntries =
+    overflowWeight > 0 ? pairs(holders).filter(([attempt, value]) => value && !ignored.has(attempt)) : [];
   return {
     capacity: record === undefined ? 0 : fields.capacity,
     fence: fields.fence,
     closedUntil: shared?.closed ?? fields.closed,
-    holders: [...inRecord, ...inHash.map(([attempt, value]) => readHolder([attempt, ...value.split(" ")]))],
-    ...readQueue(fields, pairs(queue)),
-    countsOn: { holders: hashedWeight > 0, queue: fields.waiting > 0 },
+    holders: [
+      ...recordHolders,
+      ...hashEntries.map(([attempt, value]) => parseHolder([attempt, ...value.split(" ")])),
+    ],
+    ...parseQueue(fields, pairs(queue)),
+    usesSeparateKeys: { holders: overflowWeight > 0, queue: fields.waiting > 0 },
   };
 }
 
-type Fields = ReturnType<typeof readRecord>;
+type RecordFields = ReturnType<typeof parseRecord>;
 
 /** Ignores extension fields after a tab. */
-function readRecord(record: string) {
-  const match = RECORD.exec(record.replace(/\t.*/, ""));
+function parseRecord(record: string) {
+  const match = RECORD_PATTERN.exec(record.replace(/\t.*/, ""));
   if (!match) throw new Error(`unknown record format: ${record}`);
   const [, kind, capacity, used, fence, , expiry = "", , attempt = "", delay = "", metadata = ""] = match;
   const [closed, waiting, lastTicket, head = ""] = match.slice(11);
@@ -61,23 +64,23 @@ function readRecord(record: string) {
   };
 }
 
-function holderOfMutex({ attempt, expiry, fence, delay, metadata }: Fields) {
-  return readHolder([attempt, expiry, String(fence), "-", "1", "exclusive", delay, metadata]);
+function mutexHolder({ attempt, expiry, fence, delay, metadata }: RecordFields) {
+  return parseHolder([attempt, expiry, String(fence), "-", "1", "exclusive", delay, metadata]);
 }
 
 /** Parses the `metadata` field of a lock type that allows multiple holders. */
-function readShared(text: string) {
+function parseSharedMetadata(text: string) {
   const [header = "", ...holders] = text.split("\u001f");
   const [, , closed, , added = 0, , ...hidden] = header.split(",");
   return {
     closed: closed === undefined ? undefined : Number(closed),
     added: Number(added),
     hidden,
-    holders: holders.map((holder) => readHolder(holder.split(","))),
+    holders: holders.map((holder) => parseHolder(holder.split(","))),
   };
 }
 
-function readHolder([attempt = "", until, fence, , weight, , delay, metadata]: readonly string[]) {
+function parseHolder([attempt = "", until, fence, , weight, , delay, metadata]: readonly string[]) {
   const numbers = { fence: Number(fence), weight: Number(weight), until: Number(until) };
   return { op: operationOf(metadata), attempt, ...numbers, lockDelayMs: Number(delay) };
 }
@@ -86,21 +89,22 @@ function readHolder([attempt = "", until, fence, , weight, , delay, metadata]: r
  * Tickets up to the first waiter's are stale, and negative tickets mark skipped waiters. Tickets above `lastTicket`
  * were written by an interrupted script.
  */
-function readQueue({ attempt, expiry, head, waiting, lastTicket }: Fields, entries: readonly Pair[]) {
-  const aside = entries.filter(([, ticket]) => Number(ticket) < 0).map(([entry]) => readWaiter(entry));
+function parseQueue({ attempt, expiry, head, waiting, lastTicket }: RecordFields, entries: readonly Pair[]) {
+  const aside = entries.filter(([, ticket]) => Number(ticket) < 0).map(([entry]) => parseWaiter(entry));
   const [, ticket, first] = /^(\S+) (.+)$/.exec(head) ?? [];
   if (first === undefined) return { queue: [], aside };
-  const behind = entries.filter(
-    ([, its]) => waiting > 0 && Number(its) > Number(ticket) && Math.floor(Number(its)) <= lastTicket,
+  const laterEntries = entries.filter(
+    ([, entryTicket]) =>
+      waiting > 0 && Number(entryTicket) > Number(ticket) && Math.floor(Number(entryTicket)) <= lastTicket,
   );
   // An expiration without a holder indicates a liveness check: the first waiter isn't granted the lock until it polls.
   const polls = attempt === "-" && Number(expiry) > 0;
-  const front = { ...readWaiter(first), ...(polls && { polls }) };
-  return { queue: [front, ...behind.map(([entry]) => readWaiter(entry))], aside };
+  const firstWaiter = { ...parseWaiter(first), ...(polls && { polls }) };
+  return { queue: [firstWaiter, ...laterEntries.map(([entry]) => parseWaiter(entry))], aside };
 }
 
 /** `attempt owner ttl weight mode delay claim place channel nonce metadata` */
-export function readWaiter(entry: string): ServerWaiter {
+export function parseWaiter(entry: string): ServerWaiter {
   const parts = entry.split(" ");
   return { op: operationOf(parts[10]), attempt: parts[0] ?? "" };
 }

@@ -1,22 +1,22 @@
 import type { Operation } from "../../packages/dev/testing/history/index.ts";
 import type { Simulation } from "../../packages/dev/testing/simulation/index.ts";
 import type { Lease, Locks, Reply, RequestOptions } from "../../packages/sdk/core/index.ts";
-import type { Choice } from "./primitives.ts";
+import type { LockRequest } from "./primitives.ts";
 import type { Recorder } from "./recorder.ts";
 import { shardOf } from "./shards.ts";
 
-const PREFIX = "value-";
+const VALUE_PREFIX = "value-";
 
 /** Faults that can't stop a script before it writes its receipt, or delay a retry until the receipt expires. */
-const KEEP_RECEIPTS: readonly string[] = ["lose-request", "lose-reply", "repeat"];
+const RECEIPT_SAFE_FAULTS: readonly string[] = ["lose-request", "lose-reply", "repeat"];
 
 /** Values from `locks.update` and `locks.transaction` have no TTL but aren't leaks. */
 export function isValueKey(key: string): boolean {
-  return key.startsWith(PREFIX);
+  return key.startsWith(VALUE_PREFIX);
 }
 
 /** Updates each lock's value while holding the lock, running `hold` between the read and the write. */
-type Change = (
+type UpdateStrategy = (
   locks: Locks,
   names: readonly string[],
   options: RequestOptions,
@@ -24,28 +24,28 @@ type Change = (
 ) => Promise<unknown>;
 
 /** An entry is "<writing operation> <operation whose entry it read>". A value is one or more entries joined by "|". */
-function entry({ metadata: op }: RequestOptions, read: Reply | undefined): string {
-  return `${op} ${writerOf(read)}`;
+function formatEntry({ metadata: op }: RequestOptions, readValue: Reply | undefined): string {
+  return `${op} ${writerOf(readValue)}`;
 }
 
-const byUpdate: Change = (locks, [name = ""], options, hold) =>
+const viaUpdate: UpdateStrategy = (locks, [name = ""], options, hold) =>
   locks.update(
-    PREFIX + name,
+    VALUE_PREFIX + name,
     async (value, lease) => {
       await hold(lease);
-      return entry(options, value);
+      return formatEntry(options, value);
     },
     { ...options, lock: name },
   );
 
 /** Appends, so duplicate writes are visible. */
-const byTransaction: Change = (locks, names, options, hold) =>
+const viaTransaction: UpdateStrategy = (locks, names, options, hold) =>
   locks.transaction(
     names,
-    names.map((name) => ["GET", PREFIX + name]),
+    names.map((name) => ["GET", VALUE_PREFIX + name]),
     async (values, lease) => {
       await hold(lease);
-      return names.map((name, i) => ["APPEND", PREFIX + name, `|${entry(options, values[i])}`]);
+      return names.map((name, i) => ["APPEND", VALUE_PREFIX + name, `|${formatEntry(options, values[i])}`]);
     },
     options,
   );
@@ -56,50 +56,53 @@ const byTransaction: Change = (locks, names, options, hold) =>
  */
 export function createUpdates() {
   /** The keys that each operation has written. */
-  const written = new Map<Operation, Set<string>>();
+  const writtenKeys = new Map<Operation, Set<string>>();
   /** Operations that were told their write didn't happen. */
-  const denied = new Set<Operation>();
+  const failedOperations = new Set<Operation>();
   let report: Recorder["report"] = () => {};
   let hasAllReceipts = true;
 
-  function noteWrite(key: string, before: string | undefined, value: string): void {
-    const [op = "", read] = lastEntry(value);
-    const replaced = writerOf(before);
-    const keys = written.get(op) ?? new Set();
-    if (keys.has(key)) report("updates", `op ${op} wrote a second time, over op ${replaced}`, [op]);
-    else if (denied.has(op)) report("updates", `op ${op} wrote after it was told that it had not`, [op]);
-    else if (read !== replaced)
-      report("updates", `op ${op} read the value of ${read}, and replaced that of ${replaced}`, [op]);
-    written.set(op, keys.add(key));
+  function recordWrite(key: string, before: string | undefined, value: string): void {
+    const [op = "", readWriter] = lastEntry(value);
+    const replacedWriter = writerOf(before);
+    const keys = writtenKeys.get(op) ?? new Set();
+    if (keys.has(key)) report("updates", `op ${op} wrote a second time, over op ${replacedWriter}`, [op]);
+    else if (failedOperations.has(op))
+      report("updates", `op ${op} wrote after it was told that it had not`, [op]);
+    else if (readWriter !== replacedWriter)
+      report("updates", `op ${op} read the value of ${readWriter}, and replaced that of ${replacedWriter}`, [
+        op,
+      ]);
+    writtenKeys.set(op, keys.add(key));
   }
 
-  function noteFailure(op: Operation, error: unknown): void {
+  function recordFailure(op: Operation, error: unknown): void {
     const { code, cause } = error as { code?: string; cause?: unknown };
     // An `unknown-outcome` without a cause came from the database, which should have returned the receipt instead.
     if (code === "unknown-outcome" && (cause !== undefined || !hasAllReceipts)) return;
-    if (code === "unknown-outcome" && !written.has(op)) return;
-    if (written.has(op)) report("updates", `op ${op} has written, and was told: ${error}`, [op]);
-    denied.add(op);
+    if (code === "unknown-outcome" && !writtenKeys.has(op)) return;
+    if (writtenKeys.has(op)) report("updates", `op ${op} has written, and was told: ${error}`, [op]);
+    failedOperations.add(op);
   }
 
   return {
     /** Turns a mutex's `request` into an update. Multiple locks use a transaction if they're on the same shard. */
-    choose(locks: Locks, choice: Choice, shards: number): Choice {
-      const { names } = choice;
-      if (new Set(names.map((name) => shardOf(name, shards))).size > 1) return choice;
-      const change = choice.request ? byUpdate : byTransaction;
-      const request: Choice["request"] = async (options, fn) => {
+    choose(locks: Locks, lockRequest: LockRequest, shards: number): LockRequest {
+      const { names } = lockRequest;
+      if (new Set(names.map((name) => shardOf(name, shards))).size > 1) return lockRequest;
+      const change = lockRequest.request ? viaUpdate : viaTransaction;
+      const request: LockRequest["request"] = async (options, fn) => {
         const op = String(options.metadata);
         try {
           await change(locks, names, options, fn);
         } catch (error) {
-          noteFailure(op, error);
+          recordFailure(op, error);
           throw error;
         }
-        if (written.get(op)?.size !== names.length)
+        if (writtenKeys.get(op)?.size !== names.length)
           report("updates", `op ${op} was told that it had written, but has not`, [op]);
       };
-      return { ...choice, request, verbs: ["request", "request", "request", "acquire"] };
+      return { ...lockRequest, request, methods: ["request", "request", "request", "acquire"] };
     },
 
     watch({ servers, onFault }: Simulation, recorder: Recorder): void {
@@ -108,15 +111,15 @@ export function createUpdates() {
       // Data loss can drop both writes and the lock that protected them.
       onFault(({ kind }) => {
         if (kind === "lose-data" || kind === "failover") report = () => {};
-        if (!KEEP_RECEIPTS.includes(kind)) hasAllReceipts = false;
+        if (!RECEIPT_SAFE_FAULTS.includes(kind)) hasAllReceipts = false;
       });
       for (const server of servers)
         server.onCommand(
-          (command, _, found) => {
+          (command, _, readReplies) => {
             for (const [i, key] of command.filter(isValueKey).entries()) {
-              const value = found[i];
+              const value = readReplies[i];
               if (typeof value !== "string" || value === values.get(key)) continue;
-              noteWrite(key, values.get(key), value);
+              recordWrite(key, values.get(key), value);
               values.set(key, value);
             }
           },

@@ -1,88 +1,98 @@
 import type { Invoked, Operation } from "../../packages/dev/testing/history/index.ts";
 import type { AcquireOptions, HoldfastError } from "../../packages/sdk/core/index.ts";
-import { handOver, restart } from "./adopt.ts";
+import { handOver, restartClient } from "./adopt.ts";
 import { type Caller, sleep } from "./caller.ts";
-import { type Holding, hold, release } from "./hold-lease.ts";
-import { GIVEN_UP, outcomeOf } from "./outcomes.ts";
-import type { Choice, Held, Verb } from "./primitives.ts";
-import { drawOptions } from "./scenarios.ts";
+import { type HoldContext, holdLease, release } from "./hold-lease.ts";
+import { ABORT_REASON, classifyError } from "./outcomes.ts";
+import type { AcquireMethod, HeldLease, LockRequest } from "./primitives.ts";
+import { generateOptions } from "./scenarios.ts";
 
 type Options = AcquireOptions & { readonly ttlMs: number };
 
-const USUAL_VERBS: readonly Verb[] = ["acquire", "acquire", "acquire", "request", "tryAcquire"];
+const DEFAULT_METHODS: readonly AcquireMethod[] = ["acquire", "acquire", "acquire", "request", "tryAcquire"];
 /** The SDK's default. */
 const DEFAULT_CLAIM_MS = 2000;
 const DAY_MS = 86_400_000;
 
 /** Runs one caller, which acquires, holds, and ends leases the way real apps do. */
-export async function work(caller: Caller): Promise<void> {
-  const { client, habits, library, random, done } = caller;
+export async function runWorkload(caller: Caller): Promise<void> {
+  const { client, behavior, library, random, done } = caller;
   while (!done()) {
     // After CPU-bound work or a freeze, start the next call immediately.
-    if (!(await client.pause())) await sleep(caller, random.between(0, 2 * habits.pauseMs));
-    await sleepUntilShift(caller);
-    const choice = library.choose(habits, random);
-    const verb = random.pick(choice.verbs ?? USUAL_VERBS);
-    if (habits.hasty && random.chance(0.3)) await inHaste(caller, choice);
+    if (!(await client.pause())) await sleep(caller, random.between(0, 2 * behavior.pauseMs));
+    await sleepUntilActive(caller);
+    const lockRequest = library.choose(behavior, random);
+    const method = random.pick(lockRequest.methods ?? DEFAULT_METHODS);
+    if (behavior.reacquiresRapidly && random.chance(0.3)) await reacquireInLoop(caller, lockRequest);
     else {
-      const options = { ...drawOptions(habits, random), ...(random.chance(0.08) && abortLater(caller)) };
-      await operation(caller, choice, choice[verb] ? verb : "acquire", options, habits.holdMs);
+      const options = {
+        ...generateOptions(behavior, random),
+        ...(random.chance(0.08) && abortLater(caller)),
+      };
+      await runOperation(
+        caller,
+        lockRequest,
+        lockRequest[method] ? method : "acquire",
+        options,
+        behavior.holdMs,
+      );
     }
-    if (random.chance(habits.handsOver / 12)) await restart(caller);
+    if (random.chance(behavior.handoverChance / 12)) await restartClient(caller);
   }
 }
 
-async function sleepUntilShift(caller: Caller): Promise<void> {
-  const { habits, time, client, done } = caller;
-  if (!habits.shifts || done()) return;
-  const { forMs, everyMs } = habits.shifts;
-  const intoMs = time.nowMs % everyMs;
-  if (intoMs > forMs) await sleep(caller, (everyMs - intoMs) * client.machine.rate);
+async function sleepUntilActive(caller: Caller): Promise<void> {
+  const { behavior, time, client, done } = caller;
+  if (!behavior.activePeriods || done()) return;
+  const { forMs, everyMs } = behavior.activePeriods;
+  const offsetMs = time.nowMs % everyMs;
+  if (offsetMs > forMs) await sleep(caller, (everyMs - offsetMs) * client.machine.rate);
 }
 
 function abortLater({ client, random }: Caller): { signal: AbortSignal } {
   const controller = new AbortController();
-  client.clock.setTimeout(() => controller.abort(new Error(GIVEN_UP)), random.magnitude(1, 3000));
+  client.clock.setTimeout(() => controller.abort(new Error(ABORT_REASON)), random.magnitude(1, 3000));
   return { signal: controller.signal };
 }
 
-async function inHaste(caller: Caller, choice: Choice): Promise<void> {
-  const options = { ttlMs: caller.habits.ttlMs, waitMs: Number.POSITIVE_INFINITY, fair: false };
+async function reacquireInLoop(caller: Caller, lockRequest: LockRequest): Promise<void> {
+  const options = { ttlMs: caller.behavior.ttlMs, waitMs: Number.POSITIVE_INFINITY, fair: false };
   for (let times = caller.random.whole(5, 20); times > 0 && !caller.done(); times--)
-    await operation(caller, choice, "acquire", options, 1);
+    await runOperation(caller, lockRequest, "acquire", options, 1);
 }
 
-async function operation(
+async function runOperation(
   caller: Caller,
-  choice: Choice,
-  verb: Verb,
-  given: Options,
+  lockRequest: LockRequest,
+  method: AcquireMethod,
+  callOptions: Options,
   holdMs: number,
 ): Promise<void> {
   const { record } = caller;
-  const asked = describeCall(choice, verb, given);
-  const op = record.invoked(asked);
-  const options = { ...given, metadata: op };
-  const begin = (held: Held): Holding => {
+  const call = describeCall(lockRequest, method, callOptions);
+  const op = record.invoked(call);
+  const options = { ...callOptions, metadata: op };
+  const onGranted = (held: HeldLease): HoldContext => {
     record.granted(op, held);
-    return { op, held, choice, ttlMs: options.ttlMs, holdMs };
+    return { op, held, lockRequest, ttlMs: options.ttlMs, holdMs };
   };
   try {
-    if (verb === "request") {
+    if (method === "request") {
       const release = caller.random.pick(["await", "background"] as const);
-      await choice.request?.({ ...options, release }, async (held) => {
-        await hold(caller, begin(held));
+      await lockRequest.request?.({ ...options, release }, async (held) => {
+        await holdLease(caller, onGranted(held));
         record.releasing(op);
       });
       return record.note({ type: "released", op, outcome: "unknown" });
     }
-    const held = verb === "acquire" ? await choice.acquire(options) : await tryAcquire(choice, options);
-    if (held) await use(caller, begin(held), choice.patient ? true : options.renew);
+    const held =
+      method === "acquire" ? await lockRequest.acquire(options) : await tryAcquire(lockRequest, options);
+    if (held) await useLease(caller, onGranted(held), lockRequest.waitsForever ? true : options.renew);
     else record.note({ type: "failed", op, turnedAway: true });
   } catch (error) {
-    record.note(describeFailure(op, asked, error));
+    record.note(describeFailure(op, call, error));
     const { code, reason, lock = "" } = error as HoldfastError;
-    if (code !== undefined && code !== "invalid-argument" && !asked.names.includes(lock))
+    if (code !== undefined && code !== "invalid-argument" && !call.names.includes(lock))
       record.report("errors", `the error of op ${op} does not name its lock: ${error}`, [op]);
     // All requests here are valid, so a `refused` error must come from a database limit.
     if (code === "refused" && reason === undefined)
@@ -90,50 +100,55 @@ async function operation(
   }
 }
 
-async function tryAcquire(choice: Choice, options: AcquireOptions): Promise<Held | null> {
+async function tryAcquire(lockRequest: LockRequest, options: AcquireOptions): Promise<HeldLease | null> {
   const { waitMs: _, maxWaiters: __, maxRequests: ___, ...rest } = options;
-  return (await choice.tryAcquire?.(rest)) ?? null;
+  return (await lockRequest.tryAcquire?.(rest)) ?? null;
 }
 
 /** Holds a lease, then releases it, hands it over, or abandons it. */
-async function use(caller: Caller, holding: Holding, renew: AcquireOptions["renew"]): Promise<void> {
-  const { habits, library, random } = caller;
-  if (library.adopt && holding.held.toJSON && random.chance(habits.handsOver))
+async function useLease(caller: Caller, holding: HoldContext, renew: AcquireOptions["renew"]): Promise<void> {
+  const { behavior, library, random } = caller;
+  if (library.adopt && holding.held.toJSON && random.chance(behavior.handoverChance))
     return handOver(caller, holding, Boolean(renew));
-  await hold(caller, holding);
+  await holdLease(caller, holding);
   // Apps crash, return early, or forget to release. Never abandon a `renew: true` lease, which would last a day.
-  const forgets = renew !== true && random.chance(renew ? Math.max(habits.forgets, 0.15) : habits.forgets);
-  if (!forgets) await release(caller, holding);
+  const abandons =
+    renew !== true && random.chance(renew ? Math.max(behavior.abandonChance, 0.15) : behavior.abandonChance);
+  if (!abandons) await release(caller, holding);
 }
 
-type Asked = Omit<Invoked, "type" | "at" | "op" | "client">;
+type CallDescription = Omit<Invoked, "type" | "at" | "op" | "client">;
 
-function describeCall({ names, capacity, weight, patient }: Choice, verb: Verb, options: Options): Asked {
+function describeCall(
+  { names, capacity, weight, waitsForever }: LockRequest,
+  method: AcquireMethod,
+  options: Options,
+): CallDescription {
   const { ttlMs, claimMs = DEFAULT_CLAIM_MS, fair = true, lockDelayMs, maxWaiters, renew } = options;
   const target = { names, capacity, weight, ttlMs };
-  if (patient) return { ...target, fair: true, waits: true, claimMs: DEFAULT_CLAIM_MS, lastsMs: DAY_MS };
+  if (waitsForever) return { ...target, fair: true, waits: true, claimMs: DEFAULT_CLAIM_MS, lastsMs: DAY_MS };
   const { waitMs = Number.POSITIVE_INFINITY } = options;
-  const waits = verb !== "tryAcquire" && waitMs !== 0;
-  const renewedMs = typeof renew === "object" ? renew.maxHoldMs : undefined;
+  const waits = method !== "tryAcquire" && waitMs !== 0;
+  const maxRenewalMs = typeof renew === "object" ? renew.maxHoldMs : undefined;
   return {
     ...target,
     fair,
     waits,
     claimMs,
-    lastsMs: renewedMs ?? (renew ? DAY_MS : ttlMs),
+    lastsMs: maxRenewalMs ?? (renew ? DAY_MS : ttlMs),
     ...(lockDelayMs !== undefined && { lockDelayMs }),
     ...(waits && maxWaiters !== undefined && { maxWaiters }),
     ...(waits && Number.isFinite(waitMs) && { waitMs }),
   };
 }
 
-function describeFailure(op: Operation, asked: Asked, error: unknown) {
-  const { waits, maxWaiters, waitMs = Number.POSITIVE_INFINITY } = asked;
+function describeFailure(op: Operation, call: CallDescription, error: unknown) {
+  const { waits, maxWaiters, waitMs = Number.POSITIVE_INFINITY } = call;
   const { code, waitedMs = waitMs } = error as { code?: string; waitedMs?: number };
   const isQueueFull = maxWaiters !== undefined && waitedMs < waitMs;
   const turnedAway = code === "refused" || (code === "timeout" && (!waits || isQueueFull));
   return {
-    type: outcomeOf(error),
+    type: classifyError(error),
     op,
     ...(turnedAway && { turnedAway }),
     ...(code === "unavailable" && { unavailable: true }),

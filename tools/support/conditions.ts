@@ -1,7 +1,7 @@
 import { cpus, loadavg, release, type } from "node:os";
 
 /** Describes when and where results were measured, so readers can interpret them. */
-export function conditions(): string {
+export function describeConditions(): string {
   const date = new Date().toLocaleDateString("en-GB", { dateStyle: "long" });
   // Omit the kernel build, which is irrelevant to readers.
   const system = `${type()} ${release().split(".", 2).join(".")}`;

@@ -2,7 +2,7 @@ import { once } from "node:events";
 
 const TIMEOUT_MS = 5000;
 /** An idle isolate doesn't respond to its inspector, so periodic requests keep it awake. */
-const WAKE_EVERY_MS = 50;
+const WAKE_INTERVAL_MS = 50;
 
 /** In bytes. */
 interface HeapUsage {
@@ -12,7 +12,7 @@ interface HeapUsage {
 }
 
 /** Returns the WebSocket URL of the inspector on `port`. */
-export async function inspectorAt(port: number): Promise<string | undefined> {
+export async function getInspectorUrl(port: number): Promise<string | undefined> {
   const targets = (await (await fetch(`http://127.0.0.1:${port}/json`)).json()) as {
     webSocketDebuggerUrl: string;
   }[];
@@ -26,26 +26,26 @@ export async function inspectorAt(port: number): Promise<string | undefined> {
  */
 export async function heapUsage(inspector: string, servedUrl: string): Promise<HeapUsage> {
   const wake = () => fetch(servedUrl).then((response) => response.text());
-  const awake = setInterval(() => void wake().catch(() => {}), WAKE_EVERY_MS);
+  const wakeTimer = setInterval(() => void wake().catch(() => {}), WAKE_INTERVAL_MS);
   try {
     return await heapAfterCollection(inspector);
   } finally {
-    clearInterval(awake);
+    clearInterval(wakeTimer);
   }
 }
 
 async function heapAfterCollection(url: string): Promise<HeapUsage> {
   const socket = new WebSocket(url);
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  let calls = 0;
+  let lastId = 0;
   const call = async (method: string): Promise<HeapUsage> => {
-    const id = ++calls;
+    const id = ++lastId;
     socket.send(JSON.stringify({ id, method }));
     // The inspector also sends events.
     for (;;) {
       const [message] = (await once(socket, "message", { signal })) as [MessageEvent<string>];
-      const answer = JSON.parse(message.data);
-      if (answer.id === id) return answer.result;
+      const response = JSON.parse(message.data);
+      if (response.id === id) return response.result;
     }
   };
   try {

@@ -7,24 +7,26 @@ export function markdownTable(head: readonly string[], body: readonly (readonly 
   const pad = (text: string, i: number) =>
     i === 0 ? text.padEnd(widths[i] ?? 0) : text.padStart(widths[i] ?? 0);
   const line = (cells: readonly string[]) => `| ${head.map((_, i) => pad(cells[i] ?? "", i)).join(" | ")} |`;
-  const rule = widths.map((width, i) => (i === 0 ? "-".repeat(width + 2) : `${"-".repeat(width + 1)}:`));
-  return [line(head), `|${rule.join("|")}|`, ...body.map(line)].join("\n");
+  const separator = widths.map((width, i) => (i === 0 ? "-".repeat(width + 2) : `${"-".repeat(width + 1)}:`));
+  return [line(head), `|${separator.join("|")}|`, ...body.map(line)].join("\n");
 }
 
 /**
  * Replaces the text between `<!-- bench: NAME -->` and `<!-- /bench -->`. Sections without new results are unchanged.
  */
 export function withResults(page: string, results: Readonly<Record<string, string>>): string {
-  return page.replace(/(<!-- bench: ([\w-]+) -->\n)[\s\S]*?(<!-- \/bench -->)/g, (all, begin, name, end) =>
-    Object.hasOwn(results, name) ? `${begin}\n${results[name]}\n\n${end}` : all,
+  return page.replace(/(<!-- bench: ([\w-]+) -->\n)[\s\S]*?(<!-- \/bench -->)/g, (match, begin, name, end) =>
+    Object.hasOwn(results, name) ? `${begin}\n${results[name]}\n\n${end}` : match,
   );
 }
 
 /** Returns a document's code blocks in `language` so tests can run them. Throws if there are none. */
-export function documented(document: string, language: string): string[] {
+export function readCodeBlocks(document: string, language: string): string[] {
   const markdown = readFileSync(new URL(`../../docs/${document}`, import.meta.url), "utf8");
   const blocks = [...markdown.matchAll(/^```(\w+)\n(.*?)^```$/gms)];
-  const codes = blocks.filter(([, is]) => is === language).map(([, , code = ""]) => code);
-  if (codes.length === 0) throw new Error(`docs/${document} shows no ${language}`);
-  return codes;
+  const snippets = blocks
+    .filter(([, blockLanguage]) => blockLanguage === language)
+    .map(([, , code = ""]) => code);
+  if (snippets.length === 0) throw new Error(`docs/${document} shows no ${language}`);
+  return snippets;
 }

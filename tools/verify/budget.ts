@@ -8,9 +8,9 @@ export const MAX_COMMANDS = 25_000;
 /** Reserved for `holdfast doctor` (about 300) and the cleanup scan (at most 200). */
 export const RESERVED_COMMANDS = 1000;
 /** Estimated cost per script attempt, including sending its source and deleting its keys. */
-const PER_SCRIPT = 15;
+const COMMANDS_PER_SCRIPT = 15;
 /** Estimated cost of subscribing and unsubscribing. */
-const PER_SUBSCRIPTION = 2;
+const COMMANDS_PER_SUBSCRIPTION = 2;
 
 export interface Budget {
   /** Wraps a store so it sends nothing once the budget is spent. */
@@ -20,42 +20,43 @@ export interface Budget {
 
 /** @param onKeys - Receives the keys of each script before it is sent. */
 export function createBudget(commands: number, onKeys: (keys: readonly string[]) => void): Budget {
-  let left = commands;
-  const spent = new AbortController();
+  let remaining = commands;
+  const controller = new AbortController();
   const spend = (count: number) => {
-    left -= count;
-    if (left < 0) spent.abort(new Error("The limit of billed commands is reached, so nothing more is sent."));
+    remaining -= count;
+    if (remaining < 0)
+      controller.abort(new Error("The limit of billed commands is reached, so nothing more is sent."));
   };
-  const pay = (count: number) => {
+  const spendOrThrow = (count: number) => {
     spend(count);
-    spent.signal.throwIfAborted();
+    controller.signal.throwIfAborted();
   };
 
   const limit = (store: Store): Store => ({
     ...store,
     async run(script, keys, args, options = {}) {
-      pay(PER_SCRIPT);
+      spendOrThrow(COMMANDS_PER_SCRIPT);
       onKeys(keys);
       return store.run(script, keys, args, {
         ...options,
         // Stops retries for in-flight calls.
-        signal: AbortSignal.any([spent.signal, ...(options.signal ? [options.signal] : [])]),
+        signal: AbortSignal.any([controller.signal, ...(options.signal ? [options.signal] : [])]),
         onRetry(retry) {
-          spend(PER_SCRIPT);
+          spend(COMMANDS_PER_SCRIPT);
           options.onRetry?.(retry);
         },
       });
     },
-    ...(store.subscribe && { subscribe: paid(PER_SUBSCRIPTION, store.subscribe) }),
-    ...(store.scan && { scan: paid(1, store.scan) }),
+    ...(store.subscribe && { subscribe: metered(COMMANDS_PER_SUBSCRIPTION, store.subscribe) }),
+    ...(store.scan && { scan: metered(1, store.scan) }),
   });
 
-  function paid<A extends unknown[], R>(count: number, send: (...args: A) => Promise<R>) {
+  function metered<A extends unknown[], R>(count: number, send: (...args: A) => Promise<R>) {
     return async (...args: A) => {
-      pay(count);
+      spendOrThrow(count);
       return send(...args);
     };
   }
 
-  return { limit, isSpent: () => spent.signal.aborted };
+  return { limit, isSpent: () => controller.signal.aborted };
 }

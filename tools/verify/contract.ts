@@ -2,7 +2,7 @@ import { appendFileSync } from "node:fs";
 import { env } from "node:process";
 import { afterAll, afterEach, expect } from "vitest";
 import { openDatabase } from "../../packages/cli/connect.ts";
-import { environment } from "../../packages/cli/environment.ts";
+import { loadEnvironment } from "../../packages/cli/environment.ts";
 import { storeContract } from "../../packages/dev/testing/contract/index.ts";
 import { createBudget } from "./budget.ts";
 import { skipIfNoStreams } from "./no-streams.ts";
@@ -10,7 +10,7 @@ import { skipIfNoStreams } from "./no-streams.ts";
 // `run.ts` runs this file in Vitest. Keys are logged to a file so `run.ts` can delete them however this process exits.
 
 const { VERIFY_COMMANDS, VERIFY_KEYS_FILE = "", VERIFY_CONNECTION } = env;
-const database = await openDatabase(environment(VERIFY_CONNECTION));
+const database = await openDatabase(loadEnvironment(VERIFY_CONNECTION));
 const budget = createBudget(Number(VERIFY_COMMANDS), (keys) =>
   appendFileSync(VERIFY_KEYS_FILE, `${JSON.stringify(keys)}\n`),
 );

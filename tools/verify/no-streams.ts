@@ -14,13 +14,13 @@ export function skipIfNoStreams(makeStore: () => Promise<Store>): void {
 }
 
 async function hasNoStreams(store: Store): Promise<boolean> {
-  const stop = new AbortController();
+  const controller = new AbortController();
   try {
-    await store.subscribe?.(`verify-${crypto.randomUUID()}`, () => {}, stop.signal);
+    await store.subscribe?.(`verify-${crypto.randomUUID()}`, () => {}, controller.signal);
     return false;
   } catch (error) {
     return error instanceof NoStreamsError;
   } finally {
-    stop.abort();
+    controller.abort();
   }
 }

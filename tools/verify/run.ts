@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { env } from "node:process";
 import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
-import { environment } from "../../packages/cli/environment.ts";
+import { loadEnvironment } from "../../packages/cli/environment.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
 import { cleanUp } from "./cleanup.ts";
 
@@ -23,8 +23,8 @@ const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort());
 
 console.log(`This uses at most ${maxCommands.toLocaleString("en")} billed commands.\n`);
-const doctor = ["packages/cli/cli.ts", "doctor", ...(connection ? ["--connection", connection] : [])];
-const passed = (await succeeds(doctor)) && (await passesContract());
+const doctorArgs = ["packages/cli/cli.ts", "doctor", ...(connection ? ["--connection", connection] : [])];
+const passed = (await runNode(doctorArgs)) && (await passesContract());
 console.log(
   passed ? "\nThe database has passed all checks." : "\nThe check has failed or was stopped; see above.",
 );
@@ -34,19 +34,19 @@ async function passesContract(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-verify-"));
   const keysFile = join(folder, "keys");
   writeFileSync(keysFile, "");
-  const vitest = [
+  const vitestArgs = [
     "node_modules/vitest/vitest.mjs",
     "run",
     "--config",
     "tools/verify/vitest.config.ts",
     "--bail=1",
   ];
-  const passed = await succeeds(vitest, {
+  const passed = await runNode(vitestArgs, {
     VERIFY_COMMANDS: String(maxCommands - RESERVED_COMMANDS),
     VERIFY_KEYS_FILE: keysFile,
     VERIFY_CONNECTION: connection,
   });
-  const database = await openDatabase(environment(connection));
+  const database = await openDatabase(loadEnvironment(connection));
   try {
     const isClean = await cleanUp(database, readFileSync(keysFile, "utf8"));
     console.log(
@@ -60,12 +60,12 @@ async function passesContract(): Promise<boolean> {
 }
 
 /** Runs Node with `args` and waits for it to exit. */
-async function succeeds(args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<boolean> {
+async function runNode(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<boolean> {
   if (interrupted.signal.aborted) return false;
   const child = spawn(process.execPath, args, {
     cwd: ROOT,
     stdio: "inherit",
-    env: { ...env, ...variables },
+    env: { ...env, ...extraEnv },
   });
   interrupted.signal.addEventListener("abort", () => child.kill());
   const [code] = await once(child, "exit");

@@ -5,7 +5,7 @@ import { inheritedFileLimit } from "./file-limit.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
 
 export interface ChildCommand {
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   /** Whether the command is a single string for the shell to interpret. */
   readonly shell: boolean;
   /** Additional environment variables. */
@@ -22,8 +22,8 @@ const maxOpenFiles = inheritedFileLimit();
  * @throws Failure if the command doesn't exist or isn't executable. Without this check, the wrapper shell would print
  * its own error.
  */
-export function withInheritedSettings({ words, shell }: ChildCommand): readonly string[] {
-  const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...words] : words;
+export function withInheritedSettings({ argv, shell }: ChildCommand): readonly string[] {
+  const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...argv] : argv;
   const names = ignoredSignals()
     .map((signal) => signal.slice("SIG".length))
     .join(" ");
@@ -32,7 +32,7 @@ export function withInheritedSettings({ words, shell }: ChildCommand): readonly 
     ...(maxOpenFiles === undefined ? [] : [`ulimit -S -n ${maxOpenFiles}`]),
   ];
   if (settings.length === 0) return command;
-  checkRunnable(command[0] ?? "");
+  assertExecutable(command[0] ?? "");
   return ["/bin/sh", "-c", `${settings.join("; ")}; exec "$@"`, "holdfast", ...command];
 }
 
@@ -45,7 +45,7 @@ export function withInheritedSettings({ words, shell }: ChildCommand): readonly 
  */
 function chooseShell(): readonly string[] {
   const { SHELL = "" } = process.env;
-  const isBash = basename(SHELL) === "bash" && findCommand(SHELL).some(isRunnable);
+  const isBash = basename(SHELL) === "bash" && findCommand(SHELL).some(isExecutable);
   // Without --norc, bash reads ~/.bashrc when its input is a socket, as it is under many process managers.
   return isBash ? [SHELL, "--norc"] : ["/bin/sh"];
 }
@@ -55,13 +55,13 @@ function findCommand(file: string): string[] {
   return folders.map((folder) => join(folder, file)).filter((path) => existsSync(path));
 }
 
-function checkRunnable(file: string): void {
-  const found = findCommand(file);
-  if (found.length === 0) throw notStarted(file, "ENOENT");
-  if (!found.some(isRunnable)) throw notStarted(file, "EACCES");
+function assertExecutable(file: string): void {
+  const paths = findCommand(file);
+  if (paths.length === 0) throw spawnFailure(file, "ENOENT");
+  if (!paths.some(isExecutable)) throw spawnFailure(file, "EACCES");
 }
 
-function isRunnable(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();
@@ -70,8 +70,8 @@ function isRunnable(path: string): boolean {
   }
 }
 
-export function notStarted(file: string, code: string | undefined): Failure {
-  const missing = code === "ENOENT";
-  const why = missing ? "command not found" : `cannot be executed (${code})`;
-  return new Failure(missing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(file)}: ${why}.`);
+export function spawnFailure(file: string, code: string | undefined): Failure {
+  const isMissing = code === "ENOENT";
+  const reason = isMissing ? "command not found" : `cannot be executed (${code})`;
+  return new Failure(isMissing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(file)}: ${reason}.`);
 }

@@ -8,42 +8,47 @@ import { fstatSync, readdirSync, readlinkSync } from "node:fs";
  */
 export function inheritedDescriptors(): readonly number[] {
   try {
-    return process.platform === "linux" ? onLinux() : elsewhere();
+    return process.platform === "linux" ? findOnLinux() : findOnOtherPlatforms();
   } catch {
     return [];
   }
 }
 
-function listOpen<T>(
+function listOpenDescriptors<T>(
   folder: string,
   describe: (descriptor: number) => T,
 ): { descriptor: number; target: T }[] {
   return readdirSync(folder)
     .map(Number)
     .filter((descriptor) => descriptor > 2)
-    .sort((one, other) => one - other)
+    .sort((a, b) => a - b)
     .flatMap((descriptor) => {
       try {
         return [{ descriptor, target: describe(descriptor) }];
       } catch {
-        // `listOpen` used this descriptor to read the directory, and it's already closed.
+        // `listOpenDescriptors` used this descriptor to read the directory, and it's already closed.
         return [];
       }
     });
 }
 
-function onLinux(): number[] {
-  const found = listOpen("/proc/self/fd", (descriptor) => readlinkSync(`/proc/self/fd/${descriptor}`));
+function findOnLinux(): number[] {
+  const openDescriptors = listOpenDescriptors("/proc/self/fd", (descriptor) =>
+    readlinkSync(`/proc/self/fd/${descriptor}`),
+  );
   // The first descriptor that Node opens is an event queue. It gets the lowest free number, so every descriptor below
   // it was inherited.
-  const first = found.find(({ target }) => target.startsWith("anon_inode:"))?.descriptor ?? 0;
-  return found
+  const firstNodeDescriptor =
+    openDescriptors.find(({ target }) => target.startsWith("anon_inode:"))?.descriptor ?? 0;
+  return openDescriptors
     .filter(({ descriptor, target }) => {
-      if (descriptor < first) return true;
+      if (descriptor < firstNodeDescriptor) return true;
       if (target.startsWith("anon_inode:")) return false;
       // Skip pipes that appear twice: Node holds both ends of its own pipes. Node's /dev/null descriptor passes this
       // filter, which is harmless.
-      return !target.startsWith("pipe:") || found.filter((other) => other.target === target).length === 1;
+      return (
+        !target.startsWith("pipe:") || openDescriptors.filter((other) => other.target === target).length === 1
+      );
     })
     .map(({ descriptor }) => descriptor);
 }
@@ -52,9 +57,9 @@ function onLinux(): number[] {
  * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug:
  * after a non-bigint `fstat` of a pipe, Node keeps the result and `import` stops following symlinks.
  */
-function elsewhere(): number[] {
+function findOnOtherPlatforms(): number[] {
   const isFile = (descriptor: number) => fstatSync(descriptor, { bigint: true }).isFile();
-  return listOpen("/dev/fd", isFile).flatMap(({ descriptor, target: isRegular }) =>
+  return listOpenDescriptors("/dev/fd", isFile).flatMap(({ descriptor, target: isRegular }) =>
     isRegular ? [descriptor] : [],
   );
 }

@@ -6,15 +6,19 @@ import { readFileSync } from "node:fs";
  * process, which is only possible on Linux.
  */
 export function inheritedFileLimit(): number | undefined {
-  const given = readLimit(process.ppid);
-  const own = readLimit(process.pid);
-  return given !== undefined && own !== undefined && given < own ? given : undefined;
+  const parentLimit = readLimit(process.ppid);
+  const ownLimit = readLimit(process.pid);
+  return parentLimit !== undefined && ownLimit !== undefined && parentLimit < ownLimit
+    ? parentLimit
+    : undefined;
 }
 
 function readLimit(pid: number): number | undefined {
   try {
-    const soft = /^Max open files\s+(\d+|unlimited)/m.exec(readFileSync(`/proc/${pid}/limits`, "utf8"))?.[1];
-    return soft === "unlimited" ? Number.POSITIVE_INFINITY : Number(soft);
+    const softLimit = /^Max open files\s+(\d+|unlimited)/m.exec(
+      readFileSync(`/proc/${pid}/limits`, "utf8"),
+    )?.[1];
+    return softLimit === "unlimited" ? Number.POSITIVE_INFINITY : Number(softLimit);
   } catch {
     return undefined;
   }

@@ -16,8 +16,8 @@ const SIGNALS = [
  * If a shell ignores these job control signals, it's interactive. An interactive shell ignores some signals only for
  * itself, not for the commands it starts.
  */
-const JOB_CONTROL = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
-const SHELLS = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
+const JOB_CONTROL_SIGNALS = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
+const SHELL_NAME_PATTERN = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
 
 /**
  * Returns the signals that the CLI and the command should ignore. A process normally inherits ignored signals from its
@@ -33,8 +33,8 @@ export function ignoredSignals(): readonly NodeJS.Signals[] {
 let ignored: readonly NodeJS.Signals[] | undefined;
 
 function findIgnored(): readonly NodeJS.Signals[] {
-  const { ignores, shell } = readParent();
-  const isInteractive = JOB_CONTROL.every(ignores);
+  const { ignores, shell } = inspectParentProcess();
+  const isInteractive = JOB_CONTROL_SIGNALS.every(ignores);
   return SIGNALS.filter((signal) => {
     if (signal === "SIGHUP" && isNohup()) return true;
     // If the parent ignores SIGHUP, we ignore it too. We copy other ignored signals only from a shell, because other
@@ -63,13 +63,13 @@ function isNohup(): boolean {
 }
 
 /** Works on Linux only. */
-function readParent() {
+function inspectParentProcess() {
   try {
     const status = readFileSync(`/proc/${process.ppid}/status`, "utf8");
     const mask = BigInt(`0x${/^SigIgn:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? "0"}`);
     return {
       ignores: (signal: NodeJS.Signals) => ((mask >> BigInt(os.signals[signal] - 1)) & 1n) === 1n,
-      shell: SHELLS.test(/^Name:\s*(.*)$/m.exec(status)?.[1] ?? ""),
+      shell: SHELL_NAME_PATTERN.test(/^Name:\s*(.*)$/m.exec(status)?.[1] ?? ""),
     };
   } catch {
     return { ignores: () => false, shell: false };

@@ -7,56 +7,58 @@ import { readdirSync, readFileSync } from "node:fs";
  */
 export type Scope = "all" | "group";
 
-export interface Member {
+export interface TreeProcess {
   readonly pid: number;
   /** Process group ID. */
   readonly group: number;
 }
 
-interface Process extends Member {
+interface ProcessInfo extends TreeProcess {
   readonly parent: number;
   /** Distinguishes processes that reuse a PID. */
   readonly startedAt: string;
-  readonly marked: boolean;
+  readonly hasEnvMarkers: boolean;
 }
 
 /**
  * Tracks a command and its descendants, including those in other groups and sessions.
  *
- * @param marks - Environment variables unique to these processes, used to find orphans on Linux.
+ * @param envMarkers - Environment variables unique to these processes, used to find orphans on Linux.
  * @returns a function that lists the running processes, oldest first, excluding zombies.
  */
-export function findFamily(
+export function trackProcessTree(
   pid: number,
-  marks: Readonly<Record<string, string>>,
-): (scope: Scope) => readonly Member[] {
-  const known = new Map<number, string>();
-  const isKnown = (one: Process) =>
-    known.has(one.pid) ? known.get(one.pid) === one.startedAt : one.pid === pid && known.size === 0;
+  envMarkers: Readonly<Record<string, string>>,
+): (scope: Scope) => readonly TreeProcess[] {
+  const startTimeByPid = new Map<number, string>();
+  const isKnown = (proc: ProcessInfo) =>
+    startTimeByPid.has(proc.pid)
+      ? startTimeByPid.get(proc.pid) === proc.startedAt
+      : proc.pid === pid && startTimeByPid.size === 0;
   return (scope) => {
-    const everybody = processes(marks);
-    const ours = everybody.find((one) => one.pid === process.pid)?.group;
-    const running = everybody.filter((one) => one.pid !== process.pid);
-    const byPid = new Map(running.map((one) => [one.pid, one]));
-    const belongs = (one: Process | undefined): boolean =>
-      one !== undefined && (one.marked || isKnown(one) || belongs(byPid.get(one.parent)));
-    const members = running.filter(belongs);
-    for (const one of members) known.set(one.pid, one.startedAt);
+    const allProcesses = listProcesses(envMarkers);
+    const ownGroup = allProcesses.find((proc) => proc.pid === process.pid)?.group;
+    const running = allProcesses.filter((proc) => proc.pid !== process.pid);
+    const byPid = new Map(running.map((proc) => [proc.pid, proc]));
+    const isInTree = (proc: ProcessInfo | undefined): boolean =>
+      proc !== undefined && (proc.hasEnvMarkers || isKnown(proc) || isInTree(byPid.get(proc.parent)));
+    const members = running.filter(isInTree);
+    for (const proc of members) startTimeByPid.set(proc.pid, proc.startedAt);
     // The command normally leads its own process group. In a terminal it shares ours, so match either group.
-    return scope === "all" ? members : members.filter(({ group }) => group === pid || group === ours);
+    return scope === "all" ? members : members.filter(({ group }) => group === pid || group === ownGroup);
   };
 }
 
-function processes(marks: Readonly<Record<string, string>>): Process[] {
-  return process.platform === "linux" ? fromProc(marks) : fromPs();
+function listProcesses(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
+  return process.platform === "linux" ? listFromProc(envMarkers) : listFromPs();
 }
 
-function fromProc(marks: Readonly<Record<string, string>>): Process[] {
-  const lines = Object.entries(marks).map(([name, value]) => `\0${name}=${value}\0`);
+function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
+  const lines = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
-    .sort((one, other) => one - other)
+    .sort((a, b) => a - b)
     .flatMap((pid) => {
       try {
         const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
@@ -65,7 +67,15 @@ function fromProc(marks: Readonly<Record<string, string>>): Process[] {
         const startedAt = rest[16] ?? "";
         return "ZX".includes(state)
           ? []
-          : [{ pid, parent: Number(parent), group: Number(group), startedAt, marked: isMarked(pid, lines) }];
+          : [
+              {
+                pid,
+                parent: Number(parent),
+                group: Number(group),
+                startedAt,
+                hasEnvMarkers: matchesEnvMarkers(pid, lines),
+              },
+            ];
       } catch {
         // The process has exited.
         return [];
@@ -73,7 +83,7 @@ function fromProc(marks: Readonly<Record<string, string>>): Process[] {
     });
 }
 
-function isMarked(pid: number, lines: readonly string[]): boolean {
+function matchesEnvMarkers(pid: number, lines: readonly string[]): boolean {
   if (lines.length === 0) return false;
   try {
     const environment = `\0${readFileSync(`/proc/${pid}/environ`, "utf8")}`;
@@ -84,12 +94,14 @@ function isMarked(pid: number, lines: readonly string[]): boolean {
   }
 }
 
-function fromPs(): Process[] {
+function listFromPs(): ProcessInfo[] {
   const list = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
   return list.split("\n").flatMap((line) => {
     const [, pid, parent, group, state = "", startedAt = ""] =
       /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
     if (pid === undefined || state.startsWith("Z")) return [];
-    return [{ pid: Number(pid), parent: Number(parent), group: Number(group), startedAt, marked: false }];
+    return [
+      { pid: Number(pid), parent: Number(parent), group: Number(group), startedAt, hasEnvMarkers: false },
+    ];
   });
 }

@@ -2,9 +2,9 @@ import { exitCodeOfSignal } from "../failure.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
 
 /** Signals forwarded to the command. */
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const;
+const FORWARDED_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const;
 
-const ENDING: ReadonlySet<NodeJS.Signals> = new Set(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"]);
+const TERMINATION_SIGNALS: ReadonlySet<NodeJS.Signals> = new Set(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"]);
 
 /** Thrown when a signal interrupts a wait. */
 export class Signalled extends Error {
@@ -30,42 +30,43 @@ export interface Signals extends Disposable {
    * If a signal has already aborted `waiting`, the handler gets that signal immediately. If the handler gets a
    * termination signal, `waiting` is aborted on disposal so that the CLI doesn't start another wait.
    */
-  takeOver(handler: (signal: NodeJS.Signals, asksToEnd: boolean) => void): Disposable;
+  takeOver(handler: (signal: NodeJS.Signals, isTermination: boolean) => void): Disposable;
 }
 
 /** Listens for signals. Unless a handler has taken over, the first aborts `waiting` and a second exits immediately. */
 export function listenToSignals(): Signals {
-  const wait = new AbortController();
-  const endWait = (signal: NodeJS.Signals) => {
+  const waitController = new AbortController();
+  const abortWait = (signal: NodeJS.Signals) => {
     const reason = new Signalled(signal);
-    if (wait.signal.aborted) process.exit(reason.exitCode);
-    wait.abort(reason);
+    if (waitController.signal.aborted) process.exit(reason.exitCode);
+    waitController.abort(reason);
   };
-  let handler = endWait;
+  let handler = abortWait;
   const ignored = ignoredSignals();
   const onSignal = (signal: NodeJS.Signals) => {
     if (!ignored.includes(signal)) handler(signal);
   };
-  for (const signal of SIGNALS) process.on(signal, onSignal);
+  for (const signal of FORWARDED_SIGNALS) process.on(signal, onSignal);
   return {
-    waiting: wait.signal,
+    waiting: waitController.signal,
     takeOver(forward) {
-      let endSignal: NodeJS.Signals | undefined;
+      let terminationSignal: NodeJS.Signals | undefined;
       handler = (signal) => {
-        const asksToEnd = ENDING.has(signal);
-        if (asksToEnd) endSignal ??= signal;
-        forward(signal, asksToEnd);
+        const isTermination = TERMINATION_SIGNALS.has(signal);
+        if (isTermination) terminationSignal ??= signal;
+        forward(signal, isTermination);
       };
-      if (wait.signal.aborted) handler(wait.signal.reason.signal);
+      if (waitController.signal.aborted) handler(waitController.signal.reason.signal);
       return {
         [Symbol.dispose]: () => {
-          handler = endWait;
-          if (endSignal && !wait.signal.aborted) wait.abort(new Signalled(endSignal));
+          handler = abortWait;
+          if (terminationSignal && !waitController.signal.aborted)
+            waitController.abort(new Signalled(terminationSignal));
         },
       };
     },
     [Symbol.dispose]: () => {
-      for (const signal of SIGNALS) process.off(signal, onSignal);
+      for (const signal of FORWARDED_SIGNALS) process.off(signal, onSignal);
     },
   };
 }

@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failure.ts";
-import { type ChildCommand, notStarted, withInheritedSettings } from "./command.ts";
+import { type ChildCommand, spawnFailure, withInheritedSettings } from "./command.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
-import { findFamily, type Member, type Scope } from "./process-tree.ts";
+import { type Scope, type TreeProcess, trackProcessTree } from "./process-tree.ts";
 
 interface ChildExit {
   /** The command's exit code, or 128 + n if signal n killed it. */
@@ -19,7 +19,7 @@ export interface Child {
   /** Sends a signal to the command, or to its whole process group. */
   send(signal: NodeJS.Signals): void;
   /** Lists the command's running processes, including those outside its group. */
-  living(scope: Scope): readonly Member[];
+  listProcesses(scope: Scope): readonly TreeProcess[];
 }
 
 /** The descriptors that were open before Node opened its own. */
@@ -29,7 +29,7 @@ const inherited = inheritedDescriptors();
  * Whether any standard stream is a terminal. If so, the command must stay in the foreground process group to read
  * input. Otherwise it gets its own group, so that signals also reach the processes it starts.
  */
-export function atTerminal(): boolean {
+export function isAttachedToTerminal(): boolean {
   return [0, 1, 2].some((descriptor) => isatty(descriptor));
 }
 
@@ -40,33 +40,33 @@ export function atTerminal(): boolean {
  */
 export async function startChild(command: ChildCommand, onTarget: (target: number) => void): Promise<Child> {
   const [file = "", ...args] = withInheritedSettings(command);
-  const grouped = process.platform !== "win32" && !atTerminal();
+  const hasOwnGroup = process.platform !== "win32" && !isAttachedToTerminal();
   const child = spawn(file, args, {
-    stdio: streams(),
-    detached: grouped,
+    stdio: buildStdio(),
+    detached: hasOwnGroup,
     shell: command.shell && process.platform === "win32",
     env: { ...process.env, ...command.env },
   });
   const { pid = 0 } = child;
-  const target = grouped ? -pid : pid;
+  const target = hasOwnGroup ? -pid : pid;
   if (pid > 0) onTarget(target);
   const ended = waitForExit(child);
-  await started(child, file);
+  await waitForSpawn(child, file);
   return {
     target,
     ended,
     send(signal) {
       // Don't signal the command's PID after it exits, because the PID may have been reused. A group ID isn't reused
       // while the group has members, so the group needs no such check.
-      if (grouped) sendTo(target, signal);
+      if (hasOwnGroup) sendSignal(target, signal);
       else if (child.exitCode === null && child.signalCode === null) child.kill(signal);
     },
-    living: findFamily(pid, command.env),
+    listProcesses: trackProcessTree(pid, command.env),
   };
 }
 
 /** Signals a process, or a process group if `target` is negative. */
-export function sendTo(target: number, signal: NodeJS.Signals): void {
+export function sendSignal(target: number, signal: NodeJS.Signals): void {
   try {
     process.kill(target, signal);
   } catch {
@@ -74,9 +74,9 @@ export function sendTo(target: number, signal: NodeJS.Signals): void {
   }
 }
 
-function streams(): (number | "ignore")[] {
-  const last = Math.max(2, ...inherited);
-  return Array.from({ length: last + 1 }, (_, descriptor) =>
+function buildStdio(): (number | "ignore")[] {
+  const maxDescriptor = Math.max(2, ...inherited);
+  return Array.from({ length: maxDescriptor + 1 }, (_, descriptor) =>
     descriptor <= 2 || inherited.includes(descriptor) ? descriptor : "ignore",
   );
 }
@@ -90,9 +90,9 @@ function waitForExit(child: ChildProcess): Promise<ChildExit> {
   });
 }
 
-function started(child: ChildProcess, file: string): Promise<void> {
+function waitForSpawn(child: ChildProcess, file: string): Promise<void> {
   return new Promise((resolve, reject) => {
     child.once("spawn", resolve);
-    child.on("error", ({ code }: NodeJS.ErrnoException) => reject(notStarted(file, code)));
+    child.on("error", ({ code }: NodeJS.ErrnoException) => reject(spawnFailure(file, code)));
   });
 }

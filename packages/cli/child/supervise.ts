@@ -5,32 +5,32 @@ import { printMessage } from "../output/text.ts";
 import type { ChildCommand } from "./command.ts";
 import type { Scope } from "./process-tree.ts";
 import { Signalled, type Signals } from "./signals.ts";
-import { atTerminal, type Child, sendTo, startChild } from "./start-child.ts";
-import { startGuard } from "./watchdog.ts";
+import { type Child, isAttachedToTerminal, sendSignal, startChild } from "./start-child.ts";
+import { startWatchdog } from "./watchdog.ts";
 
-export interface Held {
+export interface HeldLease {
   readonly lease: Lease;
   /** Aborts when the command must stop, whether from a lost lease or another reason. */
   readonly signal: AbortSignal;
 }
 
-export interface Ended {
+export interface CommandResult {
   readonly exitCode: number;
   /** Whether the command received a termination signal. Many programs then exit with 0 without finishing their work. */
   readonly wasInterrupted: boolean;
 }
 
 /** How often to check for processes that are still running after the command exits. */
-const CHECK_MS = 50;
-const MAX_CHECKS = 20;
-const MAX_SPARE_MS = 250;
+const POLL_INTERVAL_MS = 50;
+const MAX_KILL_ATTEMPTS = 20;
+const MAX_MARGIN_MS = 250;
 
 /**
  * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost or has only `graceMs` left,
  * which happens if renewals fail or the lease nears its time limit. Sends SIGKILL `graceMs` later. This keeps the
  * command from outliving its lease even if the server doesn't respond.
  *
- * @param lost - Describes the loss in the error message.
+ * @param lostMessage - Describes the loss in the error message.
  * @throws Failure if the command can't start, or if it was stopped because the lease was lost or about to be lost.
  * @throws LockLostError if the lease was lost before the command started.
  * @throws the abort reason if `signals.waiting` was aborted before the command started.
@@ -38,46 +38,46 @@ const MAX_SPARE_MS = 250;
  */
 export async function supervise(
   command: ChildCommand,
-  held: Held,
+  heldLease: HeldLease,
   graceMs: number,
   signals: Signals,
-  lost: string,
-): Promise<Ended> {
+  lostMessage: string,
+): Promise<CommandResult> {
   // Extend a short lease now. A legacy lock service grants a waiter only a short lease until its first renewal.
-  if (held.lease.remainingMs() <= 2 * graceMs) await held.lease.extend();
+  if (heldLease.lease.remainingMs() <= 2 * graceMs) await heldLease.lease.extend();
   signals.waiting.throwIfAborted();
-  const guard = startGuard(graceMs, command.env);
+  const watchdog = startWatchdog(graceMs, command.env);
   try {
-    const child = await startChild(command, guard.watch);
+    const child = await startChild(command, watchdog.watch);
     using forwarding = forwardSignals(child, signals, graceMs);
-    const watch = watchLoss(child, held, graceMs);
+    const lossWatcher = watchLeaseLoss(child, heldLease, graceMs);
     const { exitCode, signal } = await child.ended;
-    watch.stop();
-    if (watch.lost) {
-      await endRest(child, watch.killAt(), "all");
-      throw new Failure(EXIT.lost, `${lost}; the command exited with code ${exitCode}.`);
+    lossWatcher.stop();
+    if (lossWatcher.lost) {
+      await stopRemainingProcesses(child, lossWatcher.killAt(), "all");
+      throw new Failure(EXIT.lost, `${lostMessage}; the command exited with code ${exitCode}.`);
     }
     const wasInterrupted = forwarding.endRequested;
-    if (wasInterrupted) await endRest(child, performance.now() + graceMs, "group");
+    if (wasInterrupted) await stopRemainingProcesses(child, performance.now() + graceMs, "group");
     // If SIGINT killed the command, make the CLI die from SIGINT too. A shell loop stops on SIGINT but continues after
     // a normal exit code.
     if (signal === "SIGINT") throw new Signalled(signal);
     return { exitCode, wasInterrupted };
   } finally {
-    guard.dismiss();
+    watchdog.dismiss();
   }
 }
 
 /** Without a terminal, a second Ctrl-C kills the command. */
 function forwardSignals(child: Child, signals: Signals, graceMs: number) {
-  const shared = atTerminal();
+  const sharesTerminal = isAttachedToTerminal();
   let endRequested = false;
   let keyPressedAt = Number.NEGATIVE_INFINITY;
-  const handling = signals.takeOver((signal, asksToEnd) => {
+  const registration = signals.takeOver((signal, isTermination) => {
     // The terminal sends these to the whole foreground group, so the command already received them.
-    if (shared && (signal === "SIGINT" || signal === "SIGQUIT")) {
+    if (sharesTerminal && (signal === "SIGINT" || signal === "SIGQUIT")) {
       keyPressedAt = performance.now();
-    } else if (asksToEnd) {
+    } else if (isTermination) {
       signalAll(child, signal === "SIGINT" && endRequested ? "SIGKILL" : signal, "group");
       endRequested = true;
     } else child.send(signal);
@@ -88,16 +88,16 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
       // Ctrl-C, so if one exits much later, Ctrl-C wasn't the cause.
       return endRequested || performance.now() - keyPressedAt < graceMs;
     },
-    [Symbol.dispose]: () => handling[Symbol.dispose](),
+    [Symbol.dispose]: () => registration[Symbol.dispose](),
   };
 }
 
-function watchLoss(child: Child, held: Held, graceMs: number) {
+function watchLeaseLoss(child: Child, heldLease: HeldLease, graceMs: number) {
   // Stop the command slightly early, because timers and process exits are delayed on a busy machine.
-  const spareMs = Math.min(graceMs / 10, MAX_SPARE_MS);
+  const marginMs = Math.min(graceMs / 10, MAX_MARGIN_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
-  const lose = () => {
+  const onLeaseLost = () => {
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
@@ -112,13 +112,13 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
   };
   // Each renewal extends the lease, so check the remaining time again.
   const checkLease = () => {
-    const leftMs = held.lease.remainingMs() - graceMs - spareMs;
-    if (leftMs <= 0) lose();
-    else timer = setTimeout(checkLease, leftMs);
+    const remainingMs = heldLease.lease.remainingMs() - graceMs - marginMs;
+    if (remainingMs <= 0) onLeaseLost();
+    else timer = setTimeout(checkLease, remainingMs);
   };
-  held.signal.addEventListener("abort", lose);
+  heldLease.signal.addEventListener("abort", onLeaseLost);
   checkLease();
-  if (held.signal.aborted) lose();
+  if (heldLease.signal.aborted) onLeaseLost();
   return {
     get lost() {
       return killAt !== undefined;
@@ -127,7 +127,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
     killAt: () => killAt ?? performance.now(),
     stop() {
       clearTimeout(timer);
-      held.signal.removeEventListener("abort", lose);
+      heldLease.signal.removeEventListener("abort", onLeaseLost);
     },
   };
 }
@@ -135,24 +135,24 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
 /** Signals the command's processes. Returns false if there are none. */
 function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean {
   // List the processes before signaling. Once a shell exits, its children are reparented and are harder to find.
-  const living = child.living(scope);
+  const processes = child.listProcesses(scope);
   child.send(signal);
-  for (const { pid, group } of living) {
+  for (const { pid, group } of processes) {
     // Skip the processes that `child.send` already reached, because some programs count the signals they get.
-    if (pid !== child.target && -group !== child.target) sendTo(pid, signal);
+    if (pid !== child.target && -group !== child.target) sendSignal(pid, signal);
     // Stopped processes, such as after Ctrl-Z, handle a signal only after SIGCONT.
-    if (signal !== "SIGKILL") sendTo(pid, "SIGCONT");
+    if (signal !== "SIGKILL") sendSignal(pid, "SIGCONT");
   }
-  return living.length > 0;
+  return processes.length > 0;
 }
 
 /**
  * Waits for the command's remaining processes to exit, and kills any still running at `killAt`. Processes can remain
  * because a signaled shell exits immediately, while the commands it started keep running.
  */
-async function endRest(child: Child, killAt: number, scope: Scope): Promise<void> {
-  while (performance.now() < killAt && child.living(scope).length > 0) await sleep(CHECK_MS);
+async function stopRemainingProcesses(child: Child, killAt: number, scope: Scope): Promise<void> {
+  while (performance.now() < killAt && child.listProcesses(scope).length > 0) await sleep(POLL_INTERVAL_MS);
   // Repeat in case a process was just starting.
-  for (let checks = 0; checks < MAX_CHECKS && signalAll(child, "SIGKILL", scope); checks++)
-    await sleep(CHECK_MS);
+  for (let attempts = 0; attempts < MAX_KILL_ATTEMPTS && signalAll(child, "SIGKILL", scope); attempts++)
+    await sleep(POLL_INTERVAL_MS);
 }

@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
  * A watchdog shell that terminates the command if this process is killed (SIGKILL, out of memory). Otherwise the
  * command would keep running after its lease expired.
  */
-export interface Guard {
+export interface Watchdog {
   /** Sets the PID to terminate. A negative number means a process group. */
   watch(target: number): void;
   /** Stops watching without terminating anything. */
@@ -51,16 +51,16 @@ tenths=0
 while [ "$tenths" -lt "$grace" ] && tell 0 $all; do sleep 0.1; tenths=$((tenths + 1)); done
 tell KILL $all $(family "$@")`;
 
-const NONE: Guard = { watch: () => {}, dismiss: () => {} };
+const NOOP_WATCHDOG: Watchdog = { watch: () => {}, dismiss: () => {} };
 
 /**
  * Does nothing on Windows.
  *
- * @param marks - Environment variables unique to the command and its descendants.
+ * @param envMarkers - Environment variables unique to the command and its descendants.
  */
-export function startGuard(graceMs: number, marks: Readonly<Record<string, string>>): Guard {
-  if (process.platform === "win32") return NONE;
-  const lines = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${marks[name]}`);
+export function startWatchdog(graceMs: number, envMarkers: Readonly<Record<string, string>>): Watchdog {
+  if (process.platform === "win32") return NOOP_WATCHDOG;
+  const lines = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${envMarkers[name]}`);
   const shell = spawn(
     "/bin/sh",
     ["-c", SCRIPT, "holdfast-guard", String(Math.ceil(graceMs / 100)), ...lines],

@@ -1,14 +1,14 @@
 import type { Command } from "commander";
-import { connected } from "../connect.ts";
-import { usage } from "../failure.ts";
-import { lockText } from "../output/locks.ts";
-import { print, printable, printMessage } from "../output/text.ts";
-import { addConnectionOptions, whole } from "./common-options.ts";
+import { withConnection } from "../connect.ts";
+import { usageError } from "../failure.ts";
+import { formatLock } from "../output/locks.ts";
+import { escapeUnprintable, print, printMessage } from "../output/text.ts";
+import { addConnectionOptions, integerParser } from "./common-options.ts";
 import { type BreakOptions, forgetOnceKey, forgetRequest } from "./forget.ts";
-import { findKeys } from "./inspect.ts";
+import { findOnceKeys } from "./inspect.ts";
 import { confirm } from "./prompt.ts";
 
-interface Targets {
+interface ForgetTargets {
   readonly forget?: string;
   readonly forgetRequest?: string;
 }
@@ -40,44 +40,50 @@ export function breakCommand(parent: Command): void {
     .option(
       "--fence <n>",
       "only affect the lease or result with this fencing token (see holdfast inspect)",
-      whole(1, Number.MAX_SAFE_INTEGER),
+      integerParser(1, Number.MAX_SAFE_INTEGER),
     )
     .option("-y, --yes", "skip the confirmation prompt")
     .option("--json", "output as JSON")
     .addHelpText("after", EXAMPLES);
-  addConnectionOptions(command).action(async (name: string | undefined, options: BreakOptions & Targets) => {
-    const { reason, yes, forget: key, forgetRequest: requestKey } = options;
-    if ([name, key, requestKey].filter((target) => target !== undefined).length !== 1)
-      throw usage("break requires exactly one of: a lock name, --forget <key>, or --forget-request <key>.");
-    if (reason.trim() === "" || reason.length > 200) throw usage("--reason must be 1 to 200 characters.");
-    if (!yes && !process.stdin.isTTY)
-      throw usage("Can't ask for confirmation without a terminal. Pass --yes to skip the prompt.");
-    if (name !== undefined) await breakName(name, options);
-    if (key !== undefined) await forgetOnceKey(key, options);
-    if (requestKey !== undefined) await forgetRequest(requestKey, options);
-  });
+  addConnectionOptions(command).action(
+    async (name: string | undefined, options: BreakOptions & ForgetTargets) => {
+      const { reason, yes, forget: key, forgetRequest: requestKey } = options;
+      if ([name, key, requestKey].filter((target) => target !== undefined).length !== 1)
+        throw usageError(
+          "break requires exactly one of: a lock name, --forget <key>, or --forget-request <key>.",
+        );
+      if (reason.trim() === "" || reason.length > 200)
+        throw usageError("--reason must be 1 to 200 characters.");
+      if (!yes && !process.stdin.isTTY)
+        throw usageError("Can't ask for confirmation without a terminal. Pass --yes to skip the prompt.");
+      if (name !== undefined) await breakNamedLock(name, options);
+      if (key !== undefined) await forgetOnceKey(key, options);
+      if (requestKey !== undefined) await forgetRequest(requestKey, options);
+    },
+  );
 }
 
-function breakName(name: string, options: BreakOptions): Promise<void> {
+function breakNamedLock(name: string, options: BreakOptions): Promise<void> {
   const { reason, fence, yes, json } = options;
-  return connected(options, async ({ locks, breakLock, once }) => {
+  return withConnection(options, async ({ locks, breakLock, once }) => {
     let fences = fence === undefined ? undefined : [fence];
     if (!yes) {
-      const shown = await locks.inspect(name);
-      if (shown.held) await confirm(`${lockText(shown)}\n\nForce release "${printable(name)}"?`);
+      const inspection = await locks.inspect(name);
+      if (inspection.held)
+        await confirm(`${formatLock(inspection)}\n\nForce release "${escapeUnprintable(name)}"?`);
       // Another client may have acquired the lock during the prompt, so revoke only the leases shown.
-      fences ??= shown.holders.map((holder) => holder.fence);
+      fences ??= inspection.holders.map((holder) => holder.fence);
     }
     const broken = await breakLock(name, reason, fences);
     if (json) return print(JSON.stringify({ name, broken }, undefined, 2));
-    if (broken) return print(printable(`Broken: "${name}".`));
+    if (broken) return print(escapeUnprintable(`Broken: "${name}".`));
     if (fences?.length) return print("Nothing was released: that lease has already ended.");
-    print(printable(`"${name}" was not held.`));
+    print(escapeUnprintable(`"${name}" was not held.`));
     // Lookup errors are ignored so that this hint can't change the exit code.
-    for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
+    for (const { key, state, retryStatus } of await findOnceKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
         printMessage(
-          `"${printable(key)}" is a once() key. To let it run again, clear the key with --forget.`,
+          `"${escapeUnprintable(key)}" is a once() key. To let it run again, clear the key with --forget.`,
         );
   });
 }

@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import parseDuration from "parse-duration";
-import { usage } from "../failure.ts";
+import { usageError } from "../failure.ts";
 
-export interface Given {
+export interface CliContext {
   /** The arguments after `--`. */
   readonly command: readonly string[] | undefined;
   readonly version: string;
@@ -17,43 +17,49 @@ export function addConnectionOptions(command: Command): Command {
     .option("--namespace <name>", "lock namespace (default: $HOLDFAST_NAMESPACE, or holdfast if unset)");
 }
 
-export function readCommand({ command }: Given, shell: boolean, example: string): readonly string[] {
-  const taken = process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
+export function readCommand({ command }: CliContext, shell: boolean, example: string): readonly string[] {
+  const powerShellHint =
+    process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
   if (command === undefined || command.length === 0 || command[0] === "")
-    throw usage(`Put the command to run after --, for example: ${example}${taken}`);
+    throw usageError(`Put the command to run after --, for example: ${example}${powerShellHint}`);
   if (shell && command.length > 1)
-    throw usage(
+    throw usageError(
       "--shell takes a single argument. Quote the whole command, for example: -- 'make && make install'",
     );
   return command;
 }
 
 /** The duration parser ignores invalid text, so `10m!` and `1 fortnight` must be rejected here. */
-const WHOLE = /^(?:\d+(?:\.\d+)?(?:ms|s|m|h|d))+$/;
+const DURATION_PATTERN = /^(?:\d+(?:\.\d+)?(?:ms|s|m|h|d))+$/;
 
 /** Parses `500ms`, `30s`, `1h30m` or `0` to milliseconds. */
-export function duration(text: string): number {
+export function parseDurationArg(text: string): number {
   if (text === "0") return 0;
   if (/^\d+(\.\d+)?$/.test(text))
     throw new InvalidArgumentError(`Add a unit: ${text}s for seconds, ${text}ms for milliseconds.`);
-  const ms = WHOLE.test(text) ? parseDuration(text) : null;
+  const ms = DURATION_PATTERN.test(text) ? parseDuration(text) : null;
   if (ms === null) throw new InvalidArgumentError("Expected a duration such as 500ms, 30s, 10m, or 1h30m.");
   if (!Number.isSafeInteger(ms)) throw new InvalidArgumentError("Must be a whole number of milliseconds.");
   return ms;
 }
 
 /** Creates a duration option whose value is stored under the SDK's option name. */
-export function time(flags: string, name: string, description: string, value?: string): Option {
-  const option = new Option(flags, description).argParser(duration);
-  if (value !== undefined) option.default(duration(value), value);
+export function durationOption(
+  flags: string,
+  name: string,
+  description: string,
+  defaultValue?: string,
+): Option {
+  const option = new Option(flags, description).argParser(parseDurationArg);
+  if (defaultValue !== undefined) option.default(parseDurationArg(defaultValue), defaultValue);
   return Object.assign(option, { attributeName: () => name });
 }
 
-export function choice(flags: string, description: string, values: readonly string[]): Option {
+export function choiceOption(flags: string, description: string, values: readonly string[]): Option {
   return new Option(flags, description).choices(values).default(values[0]);
 }
 
-export function whole(min: number, max: number): (text: string) => number {
+export function integerParser(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (!/^\d+$/.test(text) || value < min || value > max)

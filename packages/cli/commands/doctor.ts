@@ -1,50 +1,56 @@
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { type ConnectOptions, openDatabase } from "../connect.ts";
-import { commands, hashing, keyLocking, listing, scripts } from "../doctor/checks/commands.ts";
-import { firstDuplicate, jobDuplicate, onceDuplicate } from "../doctor/checks/duplicates.ts";
-import { cost, handOver } from "../doctor/checks/handover.ts";
-import { lifetimes } from "../doctor/checks/key-ttls.ts";
-import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
-import { replicas, slots } from "../doctor/checks/nodes.ts";
-import { readRegions } from "../doctor/checks/read-regions.ts";
-import { scriptErrors } from "../doctor/checks/script-errors.ts";
-import { scriptMemory } from "../doctor/checks/script-memory.ts";
-import { clock, connection, eviction } from "../doctor/checks/server.ts";
-import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
+import {
+  commandsCheck,
+  keyLockingCheck,
+  listCheck,
+  scriptsCheck,
+  sha1Check,
+} from "../doctor/checks/commands.ts";
+import { isFirstDuplicateCheck, jobDuplicateCheck, onceDuplicateCheck } from "../doctor/checks/duplicates.ts";
+import { costCheck, handoverCheck } from "../doctor/checks/handover.ts";
+import { keyTtlsCheck } from "../doctor/checks/key-ttls.ts";
+import { requestSizeCheck, scriptLimitCheck } from "../doctor/checks/limits.ts";
+import { replicasCheck, slotsCheck } from "../doctor/checks/nodes.ts";
+import { readRegionsCheck } from "../doctor/checks/read-regions.ts";
+import { scriptErrorsCheck } from "../doctor/checks/script-errors.ts";
+import { scriptMemoryCheck } from "../doctor/checks/script-memory.ts";
+import { clockCheck, connectionCheck, evictionCheck } from "../doctor/checks/server.ts";
+import { channelsCheck, wakeUpsCheck } from "../doctor/checks/wake-ups.ts";
 import type { Check } from "../doctor/finding.ts";
-import { createReport, reportText } from "../doctor/report.ts";
-import { examine } from "../doctor/run-checks.ts";
-import { environment } from "../environment.ts";
+import { createReport, formatReport } from "../doctor/report.ts";
+import { runChecks } from "../doctor/run-checks.ts";
+import { loadEnvironment } from "../environment.ts";
 import { EXIT } from "../failure.ts";
 import { print } from "../output/text.ts";
-import { addConnectionOptions, type Given } from "./common-options.ts";
+import { addConnectionOptions, type CliContext } from "./common-options.ts";
 
 /** In report order. The first check opens the connection. */
 const CHECKS: readonly Check[] = [
-  connection,
-  scripts,
-  commands,
-  scriptErrors,
-  lifetimes,
-  hashing,
-  channels,
-  keyLocking,
-  slots,
-  eviction,
-  replicas,
-  readRegions,
-  clock,
-  listing,
-  requestSize,
-  scriptMemory,
-  scriptLimit,
-  wakeUps,
-  handOver,
-  onceDuplicate,
-  jobDuplicate,
-  firstDuplicate,
-  cost,
+  connectionCheck,
+  scriptsCheck,
+  commandsCheck,
+  scriptErrorsCheck,
+  keyTtlsCheck,
+  sha1Check,
+  channelsCheck,
+  keyLockingCheck,
+  slotsCheck,
+  evictionCheck,
+  replicasCheck,
+  readRegionsCheck,
+  clockCheck,
+  listCheck,
+  requestSizeCheck,
+  scriptMemoryCheck,
+  scriptLimitCheck,
+  wakeUpsCheck,
+  handoverCheck,
+  onceDuplicateCheck,
+  jobDuplicateCheck,
+  isFirstDuplicateCheck,
+  costCheck,
 ];
 
 interface DoctorOptions extends ConnectOptions {
@@ -63,7 +69,7 @@ Examples:
   holdfast doctor --json | jq '.checks[] | select(.status != "fine")'
 `;
 
-export function doctorCommand(parent: Command, given: Given): void {
+export function doctorCommand(parent: Command, cli: CliContext): void {
   const command = parent
     .command("doctor")
     .description("check whether the database supports locks, and suggest fixes")
@@ -75,19 +81,19 @@ export function doctorCommand(parent: Command, given: Given): void {
     .addHelpText("after", EXAMPLES);
   addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const { connection, scriptLimit = false, json } = options;
-    const env = environment(connection);
+    const env = loadEnvironment(connection);
     const namespace = options.namespace || env.HOLDFAST_NAMESPACE || "holdfast";
     using signals = listenToSignals();
     const database = await openDatabase(env);
     try {
-      const examination = await examine(database, CHECKS, {
+      const results = await runChecks(database, CHECKS, {
         namespace,
         scriptLimit,
         signal: signals.waiting,
       });
-      const report = createReport(database, examination, given.version);
-      print(json ? JSON.stringify(report, undefined, 2) : reportText(report));
-      given.end(report.ok ? 0 : EXIT.conflict);
+      const report = createReport(database, results, cli.version);
+      print(json ? JSON.stringify(report, undefined, 2) : formatReport(report));
+      cli.end(report.ok ? 0 : EXIT.conflict);
     } finally {
       database.close();
     }

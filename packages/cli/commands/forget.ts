@@ -3,15 +3,15 @@ import {
   canBeKey,
   type ForgetResult,
   keyOfLock,
-  NOT_FORGOTTEN,
+  NOT_FORGOTTEN_MESSAGES,
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
-import { type ConnectOptions, connected } from "../connect.ts";
-import { EXIT, Failure, usage } from "../failure.ts";
+import { type ConnectOptions, withConnection } from "../connect.ts";
+import { EXIT, Failure, usageError } from "../failure.ts";
 import type { OnceKeys } from "../once-keys.ts";
-import { keyText } from "../output/once-keys.ts";
-import { print, printable, printMessage } from "../output/text.ts";
-import { confirm, readCaller } from "./prompt.ts";
+import { formatOnceKey } from "../output/once-keys.ts";
+import { escapeUnprintable, print, printMessage } from "../output/text.ts";
+import { confirm, readCallerIdentity } from "./prompt.ts";
 
 // Implements `holdfast break --forget` and `--forget-request`. Without these flags, `break` never clears a key.
 
@@ -23,27 +23,29 @@ export interface BreakOptions extends ConnectOptions {
 }
 
 export async function forgetOnceKey(key: string, options: BreakOptions): Promise<void> {
-  if (!canBeKey(key)) throw usage(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
-  const state = await connected(options, ({ once }) => forget(once, key, options));
+  if (!canBeKey(key)) throw usageError(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
+  const state = await withConnection(options, ({ once }) => forget(once, key, options));
   if (state === "free" && keyOfLock(key) !== undefined)
     printMessage('Omit the "once:" prefix unless your application includes it in the key.');
-  report(key, state, options);
+  reportResult(key, state, options);
 }
 
 export async function forgetRequest(requestKey: string, options: BreakOptions): Promise<void> {
-  if (requestKey === "") throw usage("--forget-request needs the request's Idempotency-Key.");
-  const keys = await possibleOnceKeys(await readCaller(), requestKey);
-  await connected(options, async ({ once }) => {
+  if (requestKey === "") throw usageError("--forget-request needs the request's Idempotency-Key.");
+  const keys = await possibleOnceKeys(await readCallerIdentity(), requestKey);
+  await withConnection(options, async ({ once }) => {
     // Ignore keys in the `failed` state, because they don't block retries. With nested idempotency wrappers, the outer
     // one leaves such a key when the inner one handles the request.
-    const found = (await once.inspect(keys)).filter(({ state }) => state !== "failed").map(({ key }) => key);
-    const [key] = found;
-    if (found.length > 1)
+    const matchingKeys = (await once.inspect(keys))
+      .filter(({ state }) => state !== "failed")
+      .map(({ key }) => key);
+    const [key] = matchingKeys;
+    if (matchingKeys.length > 1)
       throw new Failure(
         EXIT.conflict,
-        `Multiple requests match, so nothing was cleared. Pass one of their keys to --forget:\n${found.join("\n")}`,
+        `Multiple requests match, so nothing was cleared. Pass one of their keys to --forget:\n${matchingKeys.join("\n")}`,
       );
-    report(key ?? null, key === undefined ? "free" : await forget(once, key, options), options);
+    reportResult(key ?? null, key === undefined ? "free" : await forget(once, key, options), options);
   });
 }
 
@@ -53,20 +55,25 @@ async function forget(
   { reason, fence, yes }: BreakOptions,
 ): Promise<ForgetResult> {
   if (yes) return once.forget(key, reason, fence);
-  const [shown] = await once.inspect([key]);
-  if (!shown) return "free";
-  if (shown.state === "running") return "running";
-  await confirm(`${keyText(shown)}\n\nClear "${printable(key)}" so that the next call runs again?`);
+  const [storedKey] = await once.inspect([key]);
+  if (!storedKey) return "free";
+  if (storedKey.state === "running") return "running";
+  await confirm(
+    `${formatOnceKey(storedKey)}\n\nClear "${escapeUnprintable(key)}" so that the next call runs again?`,
+  );
   // Clear only the attempt that was shown, because another call may have used the key during the prompt.
-  return once.forget(key, reason, fence ?? shown.fence ?? undefined);
+  return once.forget(key, reason, fence ?? storedKey.fence ?? undefined);
 }
 
 /** @throws Failure if the key still blocks the next call. */
-function report(key: string | null, state: ForgetResult, { json }: BreakOptions): void {
+function reportResult(key: string | null, state: ForgetResult, { json }: BreakOptions): void {
   if (json) print(JSON.stringify({ key, state }, undefined, 2));
-  if (state === "running" || state === "changed") throw new Failure(EXIT.conflict, NOT_FORGOTTEN[state]);
+  if (state === "running" || state === "changed")
+    throw new Failure(EXIT.conflict, NOT_FORGOTTEN_MESSAGES[state]);
   if (json) return;
   print(
-    state === "free" ? NOT_FORGOTTEN.free : printable(`Forgotten: "${key}". The next call will run again.`),
+    state === "free"
+      ? NOT_FORGOTTEN_MESSAGES.free
+      : escapeUnprintable(`Forgotten: "${key}". The next call will run again.`),
   );
 }

@@ -31,21 +31,21 @@ export function initCommand(parent: Command): void {
         writeFileSync(path, text, path === ".dev.vars" ? { mode: 0o600 } : {});
         print(`wrote ${path}`);
       }
-      if (install) installLibraries();
+      if (install) installDependencies();
       print(NEXT_STEPS);
     });
 }
 
 /** Uses the package manager that launched this command. */
-function installLibraries(): void {
-  const [manager = "npm"] = /^(?:pnpm|yarn|bun)\b/.exec(process.env.npm_config_user_agent ?? "") ?? [];
-  const { status } = spawnSync(manager, ["install"], {
+function installDependencies(): void {
+  const [packageManager = "npm"] = /^(?:pnpm|yarn|bun)\b/.exec(process.env.npm_config_user_agent ?? "") ?? [];
+  const { status } = spawnSync(packageManager, ["install"], {
     stdio: "inherit",
     shell: process.platform === "win32",
   });
   if (status !== 0)
     throw new Failure(
       EXIT.unavailable,
-      `The project was created, but "${manager} install" failed. Run the install again.`,
+      `The project was created, but "${packageManager} install" failed. Run the install again.`,
     );
 }

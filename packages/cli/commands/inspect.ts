@@ -8,14 +8,14 @@ import {
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
-import { type Connection, connected } from "../connect.ts";
-import { usage } from "../failure.ts";
+import { type Connection, withConnection } from "../connect.ts";
+import { usageError } from "../failure.ts";
 import type { OnceKeys } from "../once-keys.ts";
-import { lockJson, lockText } from "../output/locks.ts";
-import { keyJson, keyText } from "../output/once-keys.ts";
+import { formatLock, lockToJson } from "../output/locks.ts";
+import { formatOnceKey, onceKeyToJson } from "../output/once-keys.ts";
 import { printMessage } from "../output/text.ts";
-import { addShowOptions, type ShowOptions, show } from "./ls-and-history.ts";
-import { readCaller } from "./prompt.ts";
+import { addShowOptions, printOrWatch, type ShowOptions } from "./ls-and-history.ts";
+import { readCallerIdentity } from "./prompt.ts";
 
 interface InspectOptions extends ShowOptions {
   readonly request?: string;
@@ -44,39 +44,40 @@ export function inspectCommand(parent: Command): void {
   addShowOptions(command).action(async (name: string | undefined, options: InspectOptions) => {
     const { request } = options;
     if (name !== undefined && request === undefined)
-      return connected(options, (connection) => showName(connection, name, options));
-    if (name !== undefined || !request) throw usage("inspect needs either a name or --request <key>.");
-    const keys = await possibleOnceKeys(await readCaller(), request);
-    await connected(options, ({ once }) => showRequest(once, keys, options));
+      return withConnection(options, (connection) => showName(connection, name, options));
+    if (name !== undefined || !request) throw usageError("inspect needs either a name or --request <key>.");
+    const keys = await possibleOnceKeys(await readCallerIdentity(), request);
+    await withConnection(options, ({ once }) => showRequest(once, keys, options));
   });
 }
 
-const NO_REQUEST =
+const NO_REQUEST_MESSAGE =
   "Nothing is stored for this request. If you entered the exact caller and key, the next retry will run.";
 
 function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOptions): Promise<void> {
-  return show(
+  return printOrWatch(
     options,
     () => once.inspect(keys, { withResult: options.result ?? false }),
-    (reports) => ({ once: reports.map(keyJson) }),
-    (reports) => reports.map(keyText).join("\n\n") || NO_REQUEST,
+    (reports) => ({ once: reports.map(onceKeyToJson) }),
+    (reports) => reports.map(formatOnceKey).join("\n\n") || NO_REQUEST_MESSAGE,
   );
 }
 
 async function showName({ locks, once }: Connection, name: string, options: InspectOptions): Promise<void> {
   // `name` can be a regular lock or a `once` key, which has a lock of its own. Normally we show the regular lock. If
   // the API key can read only the `once` key's lock, we show that one.
-  const ownLock = taskLock({ once: name });
-  const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
+  const onceLockName = taskLock({ once: name });
+  const canOnlyReadOnceLock =
+    canBeKey(name) && !(await once.canRead(name)) && (await once.canRead(onceLockName));
   let hasWarned = false;
-  function warn(why: string): void {
-    if (!hasWarned) printMessage(`Can't check whether this is a once() key: ${why}`);
+  function warn(reason: string): void {
+    if (!hasWarned) printMessage(`Can't check whether this is a once() key: ${reason}`);
     hasWarned = true;
   }
 
   async function read(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
-    const lock = await locks.inspect(isOnlyKey ? ownLock : name);
-    const reports = await findKeys(once, name, options.result).catch((error: unknown) => {
+    const lock = await locks.inspect(canOnlyReadOnceLock ? onceLockName : name);
+    const reports = await findOnceKeys(once, name, options.result).catch((error: unknown) => {
       // Still show the lock if the `once` lookup fails. That happens if the Redis user can only read locks, or if the
       // lock service can reach only its quorum nodes.
       if (!(error instanceof HoldfastError)) throw error;
@@ -84,16 +85,19 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
       return [];
     });
     const isUnknown = lock.kind === undefined && keyOfLock(lock.name) === undefined;
-    if (isUnknown && !options.json && !(await once.mayRead(ownLock)))
+    if (isUnknown && !options.json && !(await once.canRead(onceLockName)))
       warn("your API key doesn't have access to once() keys with this name.");
     return { lock, reports };
   }
 
-  return show(
+  return printOrWatch(
     options,
     read,
-    ({ lock, reports }) => ({ ...lockJson(lock), ...(reports.length > 0 && { once: reports.map(keyJson) }) }),
-    ({ lock, reports }) => nameText(lock, reports),
+    ({ lock, reports }) => ({
+      ...lockToJson(lock),
+      ...(reports.length > 0 && { once: reports.map(onceKeyToJson) }),
+    }),
+    ({ lock, reports }) => formatInspection(lock, reports),
   );
 }
 
@@ -101,14 +105,19 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
  * If there's a `once` key, the lock is shown only if it's held or has waiters. Showing the lock as "free" would suggest
  * that the next call will run.
  */
-function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
+function formatInspection(lock: Inspection, reports: readonly ExplainedKey[]): string {
   const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;
-  return [...reports.map(keyText), ...(showsLock ? [lockText(lock)] : [])].join("\n\n");
+  return [...reports.map(formatOnceKey), ...(showsLock ? [formatLock(lock)] : [])].join("\n\n");
 }
 
 /** Looks up the `once` keys that `name` could refer to, skipping any that the API key can't read. */
-export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<ExplainedKey[]> {
-  const allowed: string[] = [];
-  for (const key of candidateKeys(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);
-  return once.inspect(allowed, { withResult });
+export async function findOnceKeys(
+  once: OnceKeys,
+  name: string,
+  withResult = false,
+): Promise<ExplainedKey[]> {
+  const readableKeys: string[] = [];
+  for (const key of candidateKeys(name))
+    if (await once.canRead(taskLock({ once: key }))) readableKeys.push(key);
+  return once.inspect(readableKeys, { withResult });
 }

@@ -1,10 +1,10 @@
 import { SCOPES } from "@holdfast/service/internal";
 import type { KeyInfo } from "@holdfast/service/protocol";
 import { type Command, InvalidArgumentError } from "commander";
-import { usage } from "../failure.ts";
-import { moment, print, printable, printMessage } from "../output/text.ts";
+import { usageError } from "../failure.ts";
+import { escapeUnprintable, formatTimestamp, print, printMessage } from "../output/text.ts";
 import { type ServiceOptions, serviceApi } from "../service-api.ts";
-import { duration, time } from "./common-options.ts";
+import { durationOption, parseDurationArg } from "./common-options.ts";
 
 interface KeysOptions extends ServiceOptions {
   readonly json?: boolean;
@@ -49,10 +49,18 @@ export function keysCommand(parent: Command): void {
       `${SCOPES.join(", ")} (repeatable; scopes don't include each other)`,
       addScope,
     )
-    .option("--prefix <text>", "restrict to lock names with this prefix (repeatable; default: all)", add)
-    .addOption(time("--max-ttl <duration>", "maxTtlMs", "maximum lease duration the key can request"))
-    .option("--rate <requests/duration>", "rate limit, such as 600/1m", rate)
-    .addOption(time("--expires-in <duration>", "expiresInMs", "time until the key expires (default: never)"))
+    .option(
+      "--prefix <text>",
+      "restrict to lock names with this prefix (repeatable; default: all)",
+      appendUnique,
+    )
+    .addOption(
+      durationOption("--max-ttl <duration>", "maxTtlMs", "maximum lease duration the key can request"),
+    )
+    .option("--rate <requests/duration>", "rate limit, such as 600/1m", parseRate)
+    .addOption(
+      durationOption("--expires-in <duration>", "expiresInMs", "time until the key expires (default: never)"),
+    )
     .action(create);
   subcommand("list", "list API keys (secrets aren't shown)").action(list);
   subcommand("revoke", "revoke an API key").argument("<id>", "key ID (see keys list)").action(revoke);
@@ -69,7 +77,7 @@ async function create(options: CreateOptions): Promise<void> {
     expiresAt: expiresInMs === undefined ? undefined : Date.now() + expiresInMs,
   });
   if (options.json) return print(JSON.stringify(created, undefined, 2));
-  printMessage(describe(created));
+  printMessage(formatKeyInfo(created));
   // Only the key goes to stdout, so it can be piped into a secret store.
   print(created.key);
 }
@@ -86,13 +94,13 @@ async function list(options: KeysOptions): Promise<void> {
     cursor = page.cursor;
   } while (cursor !== undefined);
   if (options.json) print(JSON.stringify({ keys }, undefined, 2));
-  else print(keys.map(describe).join("\n") || "There are no keys.");
+  else print(keys.map(formatKeyInfo).join("\n") || "There are no keys.");
 }
 
 async function revoke(id: string, options: KeysOptions): Promise<void> {
   // Validate locally so that a full API key never ends up in a URL.
   if (!/^[0-9A-Za-z]{12}$/.test(id))
-    throw usage(
+    throw usageError(
       "A key ID must be the 12 letters and digits after hf_ in the key. Run holdfast keys list to see IDs.",
     );
   await serviceApi(options)("DELETE", `v1/keys/${id}`);
@@ -101,7 +109,7 @@ async function revoke(id: string, options: KeysOptions): Promise<void> {
     printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
 }
 
-function describe({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
+function formatKeyInfo({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
   const parts = [
     id,
     JSON.stringify(label),
@@ -109,24 +117,27 @@ function describe({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: 
     scopes.join(" "),
     prefixes.includes("") ? "all locks" : prefixes.map((prefix) => `${JSON.stringify(prefix)}…`).join(" "),
     maxTtlMs !== undefined && `max TTL ${maxTtlMs} ms`,
-    expiresAt !== undefined && `expires ${moment(expiresAt)}`,
+    expiresAt !== undefined && `expires ${formatTimestamp(expiresAt)}`,
   ];
-  return printable(parts.filter((part) => part !== false).join("  "));
+  return escapeUnprintable(parts.filter((part) => part !== false).join("  "));
 }
 
-function add(value: string, earlier: readonly string[] = []): readonly string[] {
-  return earlier.includes(value) ? earlier : [...earlier, value];
+function appendUnique(value: string, previous: readonly string[] = []): readonly string[] {
+  return previous.includes(value) ? previous : [...previous, value];
 }
 
-function addScope(value: string, earlier?: readonly string[]): readonly string[] {
+function addScope(value: string, previous?: readonly string[]): readonly string[] {
   if (!SCOPES.some((scope) => scope === value))
     throw new InvalidArgumentError(`Valid scopes: ${SCOPES.join(", ")}.`);
-  return add(value, earlier);
+  return appendUnique(value, previous);
 }
 
 /** Parses `600/1m`, or `600/m`. */
-function rate(text: string): KeyInfo["rateLimit"] {
+function parseRate(text: string): KeyInfo["rateLimit"] {
   const [, requests, window = ""] = /^(\d+)\/(.+)$/.exec(text) ?? [];
   if (requests === undefined) throw new InvalidArgumentError("Expected a rate such as 600/1m.");
-  return { requests: Number(requests), windowMs: duration(/^\d/.test(window) ? window : `1${window}`) };
+  return {
+    requests: Number(requests),
+    windowMs: parseDurationArg(/^\d/.test(window) ? window : `1${window}`),
+  };
 }

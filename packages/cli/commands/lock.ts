@@ -5,17 +5,17 @@ import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { supervise } from "../child/supervise.ts";
-import { type ConnectOptions, connected } from "../connect.ts";
-import { EXIT, Failure, usage } from "../failure.ts";
-import { printMessage, span } from "../output/text.ts";
+import { type ConnectOptions, withConnection } from "../connect.ts";
+import { EXIT, Failure, usageError } from "../failure.ts";
+import { formatDuration, printMessage } from "../output/text.ts";
 import {
   addConnectionOptions,
-  choice,
-  duration,
-  type Given,
+  type CliContext,
+  choiceOption,
+  durationOption,
+  integerParser,
+  parseDurationArg,
   readCommand,
-  time,
-  whole,
 } from "./common-options.ts";
 
 export interface HoldOptions extends ConnectOptions {
@@ -54,27 +54,27 @@ holdfast exits with the command's exit code, 128+n if terminated by signal n, or
   127  command not found
 `;
 
-export function lockCommand(parent: Command, given: Given): void {
+export function lockCommand(parent: Command, cli: CliContext): void {
   const command = parent
     .command("lock")
     .description("run a command while holding a lock, like flock(1) but across machines")
     .usage("<name> [options] -- <command> [args...]")
     .argument("<name>", "lock name")
-    .addOption(choice("--kind <kind>", "lock type", ["mutex", "read", "write", "semaphore"]))
-    .option("--permits <n>", "number of permits (requires --kind semaphore)", whole(1, 1_000_000))
+    .addOption(choiceOption("--kind <kind>", "lock type", ["mutex", "read", "write", "semaphore"]))
+    .option("--permits <n>", "number of permits (requires --kind semaphore)", integerParser(1, 1_000_000))
     .option(
       "-w, --wait <duration>",
       "how long to wait for the lock, such as 10s, 0, or forever (default: forever)",
-      patience,
+      parseWait,
     )
     .option("-n, --no-wait", "exit immediately if the lock is held (same as --wait 0)")
     .option(
       "-E, --conflict-exit-code <n>",
       "exit code to use if the lock is still held after the wait",
-      whole(0, 255),
+      integerParser(0, 255),
       EXIT.conflict,
     )
-    .addOption(time("--max-hold <duration>", "maxHoldMs", "time limit for the command"))
+    .addOption(durationOption("--max-hold <duration>", "maxHoldMs", "time limit for the command"))
     .addHelpText("after", EXAMPLES);
   // Wait forever by default. Without this line, defining `--no-wait` would make the default `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
@@ -82,20 +82,27 @@ export function lockCommand(parent: Command, given: Given): void {
     // A lease can't outlast `--max-hold`, so shorten the default TTL to fit.
     const limitMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
     const ttlMs = Math.min(options.ttlMs, Math.max(limitMs ?? options.ttlMs, MIN_TTL_MS));
-    given.end(await lock(name, { ...options, ttlMs }, given));
+    cli.end(await lock(name, { ...options, ttlMs }, cli));
   });
 }
 
-function patience(text: string): number {
-  return text === "forever" ? Number.POSITIVE_INFINITY : duration(text);
+function parseWait(text: string): number {
+  return text === "forever" ? Number.POSITIVE_INFINITY : parseDurationArg(text);
 }
 
-export function addHoldOptions(command: Command, what: string): Command {
-  const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
+export function addHoldOptions(command: Command, subject: string): Command {
+  const graceHelp = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(
     command
-      .addOption(time("--ttl <duration>", "ttlMs", `how long the ${what} stays blocked after a crash`, "30s"))
-      .addOption(time("--grace <duration>", "graceMs", grace))
+      .addOption(
+        durationOption(
+          "--ttl <duration>",
+          "ttlMs",
+          `how long the ${subject} stays blocked after a crash`,
+          "30s",
+        ),
+      )
+      .addOption(durationOption("--grace <duration>", "graceMs", graceHelp))
       .option(
         "--shell",
         "run the command (one quoted argument) in a shell: $SHELL if it's bash, otherwise /bin/sh",
@@ -103,24 +110,30 @@ export function addHoldOptions(command: Command, what: string): Command {
   );
 }
 
-async function lock(name: string, options: LockOptions, given: Given): Promise<number> {
+async function lock(name: string, options: LockOptions, cli: CliContext): Promise<number> {
   const { shell = false } = options;
-  const words = readCommand(given, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
+  const argv = readCommand(cli, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
   const graceMs = chooseGraceMs(options);
   using signals = listenToSignals();
-  return await connected(
+  return await withConnection(
     options,
     async ({ locks }) => {
-      const lease = await takeLock(locks, name, options, words, signals.waiting);
+      const lease = await acquireLock(locks, name, options, argv, signals.waiting);
       try {
         const env = {
           HOLDFAST_NAME: name,
           HOLDFAST_KIND: options.kind,
           HOLDFAST_FENCE: String(lease.fence),
         };
-        const held = { lease, signal: lease.signal };
-        const ended = await supervise({ words, shell, env }, held, graceMs, signals, "the lock was lost");
-        return ended.exitCode;
+        const heldLease = { lease, signal: lease.signal };
+        const result = await supervise(
+          { argv, shell, env },
+          heldLease,
+          graceMs,
+          signals,
+          "the lock was lost",
+        );
+        return result.exitCode;
       } finally {
         await release(lease);
       }
@@ -139,8 +152,8 @@ const MAX_GRACE_MS = 8000;
  */
 export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
-    throw usage(
-      `--grace must be at most ${span(ttlMs / 2)} (half of --ttl) so that the command exits before the lock expires.`,
+    throw usageError(
+      `--grace must be at most ${formatDuration(ttlMs / 2)} (half of --ttl) so that the command exits before the lock expires.`,
     );
   return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
 }
@@ -151,7 +164,7 @@ async function release(lease: Lease): Promise<void> {
     await lease.release();
   } catch {
     printMessage(
-      `the lock could not be released; it will expire within ${span(lease.expiresAt - Date.now())}.`,
+      `the lock could not be released; it will expire within ${formatDuration(lease.expiresAt - Date.now())}.`,
     );
   }
 }
@@ -167,35 +180,35 @@ const SHORT_WAIT_MS = 3000;
  *
  * @throws Failure with the conflict exit code if the lock stays held.
  */
-async function takeLock(
+async function acquireLock(
   locks: Locks,
   name: string,
   options: LockOptions,
-  words: readonly string[],
+  argv: readonly string[],
   signal: AbortSignal,
 ): Promise<Lease> {
   const { ttlMs, maxHoldMs = MAX_HOLD_MS, conflictExitCode } = options;
   const lock = chooseLock(locks, name, options);
-  const takeWithin = (waitMs: number) =>
-    lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: processInfo(words) });
+  const acquireWithin = (waitMs: number) =>
+    lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: processMetadata(argv) });
   const waitMs = options.wait === false ? 0 : options.wait;
   try {
-    if (waitMs === 0 || waitMs > SHORT_WAIT_MS) return await takeWithin(waitMs);
+    if (waitMs === 0 || waitMs > SHORT_WAIT_MS) return await acquireWithin(waitMs);
     // Try once first, so connection time doesn't count toward the wait.
-    return await takeWithin(0).catch((busy) => {
-      if (!(busy instanceof LockTimeoutError)) throw busy;
-      return takeWithin(waitMs);
+    return await acquireWithin(0).catch((firstError) => {
+      if (!(firstError instanceof LockTimeoutError)) throw firstError;
+      return acquireWithin(waitMs);
     });
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;
-    const since = `held by someone else, last acquired ${span(error.heldForMs)} ago`;
-    throw new Failure(conflictExitCode, `the lock "${name}" is ${since}.`);
+    const statusText = `held by someone else, last acquired ${formatDuration(error.heldForMs)} ago`;
+    throw new Failure(conflictExitCode, `the lock "${name}" is ${statusText}.`);
   }
 }
 
 function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions): Pick<Semaphore, "acquire"> {
   if ((kind === "semaphore") !== (permits !== undefined))
-    throw usage("--kind semaphore and --permits must be used together.");
+    throw usageError("--kind semaphore and --permits must be used together.");
   if (kind === "mutex") return { acquire: (options) => locks.acquire(name, options) };
   return kind === "semaphore"
     ? locks.semaphore(name, { permits: permits ?? 1 })
@@ -203,7 +216,7 @@ function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions):
 }
 
 /** The metadata that `inspect` shows. It omits the command's arguments, which may contain secrets. */
-export function processInfo(words: readonly string[]): Json {
-  const [program = ""] = (words[0] ?? "").split(/\s/);
+export function processMetadata(argv: readonly string[]): Json {
+  const [program = ""] = (argv[0] ?? "").split(/\s/);
   return { host: hostname(), pid: process.pid, command: basename(program).slice(0, 100) };
 }

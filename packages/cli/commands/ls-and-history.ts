@@ -2,12 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Cron, createCronOver, type JobStatus, type RunRecord } from "@holdfast/sdk/cron";
 import { MAX_TIMER_MS } from "@holdfast/sdk/internal";
 import { type Command, InvalidArgumentError } from "commander";
-import { type ConnectOptions, connected } from "../connect.ts";
+import { type ConnectOptions, withConnection } from "../connect.ts";
 import { type LockList, scanLocks, watchLocks } from "../list-locks.ts";
-import { jobJson, jobsText, runJson, runsText } from "../output/jobs.ts";
-import { lockJson, locksText } from "../output/locks.ts";
+import { formatJobs, formatRuns, jobToJson, runToJson } from "../output/jobs.ts";
+import { formatLocks, lockToJson } from "../output/locks.ts";
 import { print } from "../output/text.ts";
-import { addConnectionOptions, duration, whole } from "./common-options.ts";
+import { addConnectionOptions, integerParser, parseDurationArg } from "./common-options.ts";
 
 export interface ShowOptions extends ConnectOptions {
   readonly json?: boolean;
@@ -32,9 +32,11 @@ export function lsCommand(parent: Command): void {
     .addHelpText("after", LS_EXAMPLES);
   addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
     const list = options.watch === undefined ? scanLocks : watchLocks;
-    const json = ({ locks, note }: LockList) => ({ locks: locks.map(lockJson), note });
-    const text = ({ locks, note }: LockList) => locksText(locks) + (note ? `\n\n${note}` : "");
-    await connected(options, ({ locks }) => show(options, () => list(locks, options.prefix), json, text));
+    const json = ({ locks, note }: LockList) => ({ locks: locks.map(lockToJson), note });
+    const text = ({ locks, note }: LockList) => formatLocks(locks) + (note ? `\n\n${note}` : "");
+    await withConnection(options, ({ locks }) =>
+      printOrWatch(options, () => list(locks, options.prefix), json, text),
+    );
   });
 }
 
@@ -49,7 +51,7 @@ export function historyCommand(parent: Command): void {
     .command("history")
     .description("show a job's recent runs, or list every job with its latest run")
     .argument("[job]", "job name (omit to list all jobs)")
-    .option("--limit <n>", "number of runs to show", whole(1, 200), 20)
+    .option("--limit <n>", "number of runs to show", integerParser(1, 200), 20)
     .option("--prefix <prefix>", "only list jobs whose names start with this prefix", "")
     .addHelpText("after", HISTORY_EXAMPLES);
   addShowOptions(command).action(
@@ -58,43 +60,43 @@ export function historyCommand(parent: Command): void {
       options: ShowOptions & { readonly limit: number; readonly prefix: string },
     ) => {
       const { limit, prefix } = options;
-      await connected(options, async ({ jobs, locks }) => {
+      await withConnection(options, async ({ jobs, locks }) => {
         const cron = createCronOver({ commands: jobs, locks });
         if (job === undefined) {
-          const json = (jobs: JobStatus[]) => ({ jobs: jobs.map(jobJson) });
-          return show(options, () => allJobs(cron, prefix), json, jobsText);
+          const json = (jobs: JobStatus[]) => ({ jobs: jobs.map(jobToJson) });
+          return printOrWatch(options, () => listAllJobs(cron, prefix), json, formatJobs);
         }
-        const json = (runs: readonly RunRecord[]) => ({ job, runs: runs.map(runJson) });
-        return show(options, () => cron.history(job, { limit }), json, runsText);
+        const json = (runs: readonly RunRecord[]) => ({ job, runs: runs.map(runToJson) });
+        return printOrWatch(options, () => cron.history(job, { limit }), json, formatRuns);
       });
     },
   );
 }
 
-async function allJobs(cron: Cron, prefix: string): Promise<JobStatus[]> {
-  const found = new Map<string, JobStatus>();
+async function listAllJobs(cron: Cron, prefix: string): Promise<JobStatus[]> {
+  const jobsByName = new Map<string, JobStatus>();
   let cursor: string | null = null;
   do {
     const page = await cron.status({ prefix, cursor });
-    for (const status of page.jobs) found.set(status.job, status);
+    for (const status of page.jobs) jobsByName.set(status.job, status);
     cursor = page.cursor;
   } while (cursor !== null);
-  return [...found.values()].sort((a, b) => (a.job < b.job ? -1 : 1));
+  return [...jobsByName.values()].sort((a, b) => (a.job < b.job ? -1 : 1));
 }
 
-const PAUSE_MS = 2000;
-const CLEAR = "\u001b[H\u001b[2J\u001b[3J";
+const DEFAULT_WATCH_INTERVAL_MS = 2000;
+const CLEAR_SCREEN = "\u001b[H\u001b[2J\u001b[3J";
 
 export function addShowOptions(command: Command): Command {
   return addConnectionOptions(
     command
       .option("--json", "output as JSON")
-      .option("--watch [duration]", "refresh the output at this interval (default: 2s)", pause),
+      .option("--watch [duration]", "refresh the output at this interval (default: 2s)", parseWatchInterval),
   );
 }
 
-function pause(text: string): number {
-  const ms = duration(text);
+function parseWatchInterval(text: string): number {
+  const ms = parseDurationArg(text);
   if (ms < 100 || ms > MAX_TIMER_MS) throw new InvalidArgumentError("Must be between 100ms and 24d.");
   return ms;
 }
@@ -103,18 +105,18 @@ function pause(text: string): number {
  * Prints the result of `read` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch` prints
  * one line per result.
  */
-export async function show<T>(
+export async function printOrWatch<T>(
   { json = false, watch }: ShowOptions,
   read: () => Promise<T>,
-  asJson: (found: T) => object,
-  asText: (found: T) => string,
+  asJson: (result: T) => object,
+  asText: (result: T) => string,
 ): Promise<void> {
-  const once = watch === undefined;
+  const printOnce = watch === undefined;
   for (;;) {
-    const found = await read();
-    if (json) print(JSON.stringify(asJson(found), undefined, once ? 2 : 0));
-    else print(once ? asText(found) : `${process.stdout.isTTY ? CLEAR : ""}${asText(found)}\n`);
-    if (once) return;
-    await sleep(watch === true ? PAUSE_MS : watch);
+    const result = await read();
+    if (json) print(JSON.stringify(asJson(result), undefined, printOnce ? 2 : 0));
+    else print(printOnce ? asText(result) : `${process.stdout.isTTY ? CLEAR_SCREEN : ""}${asText(result)}\n`);
+    if (printOnce) return;
+    await sleep(watch === true ? DEFAULT_WATCH_INTERVAL_MS : watch);
   }
 }

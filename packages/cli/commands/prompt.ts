@@ -1,11 +1,11 @@
 import { createInterface, type ReadLineOptions } from "node:readline";
 import { text } from "node:stream/consumers";
 import { Signalled } from "../child/signals.ts";
-import { EXIT, Failure, usage } from "../failure.ts";
+import { EXIT, Failure, usageError } from "../failure.ts";
 
 /** @throws Failure unless the user confirms. */
 export async function confirm(question: string): Promise<void> {
-  const answer = await ask(`${question} [y/N] `, { output: process.stderr });
+  const answer = await promptLine(`${question} [y/N] `, { output: process.stderr });
   if (!/^y(es)?$/i.test(answer.trim())) throw new Failure(EXIT.conflict, "canceled.");
 }
 
@@ -13,29 +13,31 @@ export async function confirm(question: string): Promise<void> {
  * Reads the value that identifies who sent a request. It comes from stdin because it may be a bearer token, and
  * arguments show up in shell history and `ps`.
  */
-export async function readCaller(): Promise<string> {
-  const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
+export async function readCallerIdentity(): Promise<string> {
+  const caller = process.stdin.isTTY
+    ? await promptHidden()
+    : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
-    throw usage(
+    throw usageError(
       'stdin is empty. Pipe in the caller\'s full Authorization header, or the value your "scope" function returns.',
     );
   return caller;
 }
 
-async function askUnseen(): Promise<string> {
+async function promptHidden(): Promise<string> {
   // Without `output`, readline doesn't echo the input. Call `ask` before printing the prompt, so that the terminal's
   // own echo is already off when the user starts typing.
-  const answer = ask("", { terminal: true });
+  const answer = promptLine("", { terminal: true });
   process.stderr.write("Caller (full Authorization header, or your scope function's result): ");
   return answer.finally(() => process.stderr.write("\n"));
 }
 
-function ask(question: string, options: Omit<ReadLineOptions, "input">): Promise<string> {
-  const asking = createInterface({ input: process.stdin, ...options });
+function promptLine(question: string, options: Omit<ReadLineOptions, "input">): Promise<string> {
+  const readline = createInterface({ input: process.stdin, ...options });
   return new Promise<string>((resolve, reject) => {
-    asking.once("SIGINT", () => reject(new Signalled("SIGINT")));
+    readline.once("SIGINT", () => reject(new Signalled("SIGINT")));
     // Ctrl-D closes the prompt without an answer.
-    asking.once("close", () => resolve(""));
-    asking.question(question, resolve);
-  }).finally(() => asking.close());
+    readline.once("close", () => resolve(""));
+    readline.question(question, resolve);
+  }).finally(() => readline.close());
 }

@@ -1,7 +1,7 @@
 import { createCronOver } from "@holdfast/sdk/cron";
 import type { Command } from "commander";
-import { type ConnectOptions, connected } from "../connect.ts";
-import { print, printable } from "../output/text.ts";
+import { type ConnectOptions, withConnection } from "../connect.ts";
+import { escapeUnprintable, print } from "../output/text.ts";
 import { addConnectionOptions } from "./common-options.ts";
 
 const EXAMPLES = `
@@ -19,10 +19,10 @@ export function removeJobCommand(parent: Command): void {
     .argument("<job>", "job name")
     .addHelpText("after", EXAMPLES);
   addConnectionOptions(command).action(async (job: string, options: ConnectOptions) => {
-    await connected(options, async ({ jobs, locks }) => {
+    await withConnection(options, async ({ jobs, locks }) => {
       const removed = await createCronOver({ commands: jobs, locks }).remove(job);
       print(
-        printable(
+        escapeUnprintable(
           removed ? `Removed: "${job}".` : `Job "${job}" not found. Run holdfast history to list jobs.`,
         ),
       );

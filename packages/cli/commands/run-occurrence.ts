@@ -1,7 +1,7 @@
 import type { CronRunOptions, Missed } from "@holdfast/sdk/cron";
-import { type Origin, occurrenceByHand } from "@holdfast/sdk/internal";
+import { type DeliveryOrigin, manualOccurrence } from "@holdfast/sdk/internal";
 import { printMessage } from "../output/text.ts";
-import { machineZone } from "../time-zone.ts";
+import { systemTimeZone } from "../time-zone.ts";
 
 // Maps a `holdfast run` invocation to an occurrence.
 
@@ -12,24 +12,24 @@ type Flags = Pick<CronRunOptions, "occurrence" | "schedule" | "firedBy" | "timeZ
   readonly verbose?: boolean;
 };
 
-interface Start {
+interface RunTrigger {
   readonly options: Partial<CronRunOptions>;
-  readonly origin: Origin;
+  readonly origin: DeliveryOrigin;
 }
 
 export function isOnGitHub(): boolean {
   return process.env.GITHUB_ACTIONS === "true";
 }
 
-export function describeStart(flags: Flags): Start {
+export function describeTrigger(flags: Flags): RunTrigger {
   // On GitHub, treat `--schedule` as `--fired-by`. All of a workflow's cron entries run the same steps, so the flag can
   // only mean the entry that triggered this run.
-  const isFired = isOnGitHub() && flags.occurrence === undefined;
-  const firedBy = flags.firedBy ?? (isFired ? flags.schedule : undefined);
+  const scheduleIsTrigger = isOnGitHub() && flags.occurrence === undefined;
+  const firedBy = flags.firedBy ?? (scheduleIsTrigger ? flags.schedule : undefined);
   // Workflows pass in `github.event.schedule`, which is empty for a manual run.
-  if (firedBy === "") return { options: { occurrence: nameStartByHand() }, origin: {} };
+  if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: {} };
   const expression = firedBy ?? flags.schedule;
-  const timeZone = flags.timeZone ?? assumeZone(expression, flags);
+  const timeZone = flags.timeZone ?? defaultTimeZone(expression, flags);
   const options = {
     ...(isOnGitHub() && { missedAfterMs: GITHUB_DELAY_MS }),
     ...(flags.schedule !== undefined && { schedule: flags.schedule }),
@@ -53,17 +53,17 @@ function isGitHubSchedule(): boolean {
  * Names a manual run's occurrence. On GitHub, it uses the workflow run ID rather than the time, because a dry run and a
  * real run may start within the same minute.
  */
-function nameStartByHand(): string {
+function manualOccurrenceName(): string {
   const id = process.env.GITHUB_RUN_ID;
-  return id ? `by hand, run ${id}` : occurrenceByHand(Date.now());
+  return id ? `by hand, run ${id}` : manualOccurrence(Date.now());
 }
 
 /**
  * Returns the machine's time zone if the schedule needs one. Prints the zone only if stderr is a terminal or --verbose
  * is set. Users can also find the zone in `holdfast history`.
  */
-function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
-  const zone = expression === undefined ? undefined : machineZone(expression, dialect);
+function defaultTimeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
+  const zone = expression === undefined ? undefined : systemTimeZone(expression, dialect);
   if (zone !== undefined && (verbose || process.stderr.isTTY))
     printMessage(`the schedule uses this machine's time zone (${zone}); use --time-zone to change it.`);
   return zone;

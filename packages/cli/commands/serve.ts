@@ -3,13 +3,13 @@ import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
 import { type Command, InvalidArgumentError } from "commander";
 import { listenToSignals } from "../child/signals.ts";
-import { type ConnectOptions, namedDatabase } from "../connect.ts";
-import { type Environment, environment } from "../environment.ts";
+import { type ConnectOptions, resolveDatabase } from "../connect.ts";
+import { type Environment, loadEnvironment } from "../environment.ts";
 import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
 import { useProxy } from "../proxy.ts";
 import { checkRedisUrl } from "../tcp-store.ts";
-import { addConnectionOptions, whole } from "./common-options.ts";
+import { addConnectionOptions, integerParser } from "./common-options.ts";
 
 interface ServeOptions extends ConnectOptions {
   readonly port?: number;
@@ -17,7 +17,7 @@ interface ServeOptions extends ConnectOptions {
 }
 
 const DEFAULT_PORT = 8787;
-const port = whole(0, 65_535);
+const parsePort = integerParser(0, 65_535);
 
 const HELP = `
 Choose the database with these environment variables (see docs/reference/service.md for all settings):
@@ -43,7 +43,7 @@ export function serveCommand(parent: Command): void {
     .option(
       "--port <number>",
       `listen port, or 0 for any free port (default: $PORT or ${DEFAULT_PORT})`,
-      port,
+      parsePort,
     )
     .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
     .addHelpText("after", HELP);
@@ -53,14 +53,17 @@ export function serveCommand(parent: Command): void {
   });
 }
 
-async function serve({ connection, namespace, ...options }: ServeOptions, end: AbortSignal): Promise<void> {
-  const env = environment(connection);
+async function serve(
+  { connection, namespace, ...options }: ServeOptions,
+  stopSignal: AbortSignal,
+): Promise<void> {
+  const env = loadEnvironment(connection);
   // Bypass the proxy for loopback addresses, because the service's own gateway runs on this machine.
   useProxy(env, true);
-  const listening = { host: options.host, port: options.port ?? portIn(env) };
+  const listenOptions = { host: options.host, port: options.port ?? portFromEnv(env) };
   // Legacy: if no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store, as builds up to 4bda6a2b did.
   // The service would fail at startup if it used that database without an API key.
-  const { rest, redis } = namedDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
+  const { rest, redis } = resolveDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const inMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);
   // Keeping V8's young generation heap small cuts memory use by a third, which matters in small containers.
@@ -85,33 +88,33 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
       ...(key && { HOLDFAST_API_KEY: key }),
       ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }),
     };
-    const server = await startServer({ ...listening, variables, site: SITE }).catch((error) => {
-      throw explained(error, listening);
+    const server = await startServer({ ...listenOptions, variables, site: SITE }).catch((error) => {
+      throw toStartupFailure(error, listenOptions);
     });
     const lines = [`the lock service and its dashboard are at ${server.url}`];
     if (inMemory) lines.push("Locks are stored in memory and will be lost when the service stops.");
     if (key !== env.HOLDFAST_API_KEY) lines.push(`HOLDFAST_API_KEY is not set; using ${key} for this run`);
     printMessage(lines.join("\n"));
-    void server.trouble().then((trouble) => {
-      if (trouble) printMessage(`warning: requests will fail until the database is available. ${trouble}`);
+    void server.findDatabaseProblem().then((problem) => {
+      if (problem) printMessage(`warning: requests will fail until the database is available. ${problem}`);
     });
-    if (!end.aborted) await once(end, "abort");
+    if (!stopSignal.aborted) await once(stopSignal, "abort");
     await server.stop();
   } finally {
     await database.close();
   }
 }
 
-function portIn({ PORT }: Environment): number {
+function portFromEnv({ PORT }: Environment): number {
   try {
-    return PORT === undefined ? DEFAULT_PORT : port(PORT);
+    return PORT === undefined ? DEFAULT_PORT : parsePort(PORT);
   } catch (error) {
     if (error instanceof InvalidArgumentError) throw new Failure(EXIT.config, `PORT: ${error.message}`);
     throw error;
   }
 }
 
-function explained(error: unknown, { host, port }: { host: string; port: number }): unknown {
+function toStartupFailure(error: unknown, { host, port }: { host: string; port: number }): unknown {
   const { name, code, message } = error as NodeJS.ErrnoException;
   if (name === "Problem") return new Failure(EXIT.config, message);
   if (code === "EADDRINUSE")

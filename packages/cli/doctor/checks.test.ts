@@ -1,30 +1,30 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { COMMANDS, hashing, keyLocking } from "./checks/commands.ts";
-import { scriptLimit } from "./checks/limits.ts";
-import { replicas } from "./checks/nodes.ts";
-import { connection, eviction } from "./checks/server.ts";
-import { type Answer, type Database, NoAnswer } from "./database.ts";
-import { type Check, type Context, classifyRefusal } from "./finding.ts";
-import { examine } from "./run-checks.ts";
+import { keyLockingCheck, REQUIRED_COMMANDS, sha1Check } from "./checks/commands.ts";
+import { scriptLimitCheck } from "./checks/limits.ts";
+import { replicasCheck } from "./checks/nodes.ts";
+import { connectionCheck, evictionCheck } from "./checks/server.ts";
+import { type CommandReply, type Database, NoResponseError } from "./database.ts";
+import { type Check, type CheckContext, classifyRejection } from "./finding.ts";
+import { runChecks } from "./run-checks.ts";
 
 /** A mock database for servers that the tests can't start. */
-function server(host: string, answer: (command: readonly string[]) => Answer | undefined): Database {
+function server(host: string, answer: (command: readonly string[]) => CommandReply | undefined): Database {
   const ask = async (command: readonly string[]) => answer(command) ?? { error: "ERR unknown command" };
   return {
     over: "REST",
     host,
-    clean: (text) => text,
+    redact: (text) => text,
     ask,
-    askPipelined: (commands) => Promise.all(commands.map(ask)),
-    askForStream: async () => ({ error: "ERR unknown command" }),
-    newStore: () => Promise.reject(new NoAnswer("no answer")),
+    sendPipeline: (commands) => Promise.all(commands.map(ask)),
+    probeSubscribe: async () => ({ error: "ERR unknown command" }),
+    newStore: () => Promise.reject(new NoResponseError("no answer")),
     close() {},
   };
 }
 
-function run(check: Check, database: Database, more: Partial<Context> = {}) {
+function run(check: Check, database: Database, more: Partial<CheckContext> = {}) {
   const { signal } = new AbortController();
   return check.run({
     database,
@@ -39,7 +39,7 @@ function run(check: Check, database: Database, more: Partial<Context> = {}) {
   });
 }
 
-describe("classifyRefusal", () => {
+describe("classifyRejection", () => {
   it.each([
     ["NOPERM this user has no permissions to run the 'eval' command", "not-allowed"],
     ["ERR The user executing the script can't run this command or subcommand", "not-allowed"],
@@ -53,7 +53,7 @@ describe("classifyRefusal", () => {
     ["HTTP 403: Your database has been temporarily rate-limited", "unknown"],
     ["ERR Error running script: execution timed out", "unknown"],
   ])("returns the right status for the server error '%s'", (error, status) => {
-    expect(classifyRefusal(error)).toBe(status);
+    expect(classifyRejection(error)).toBe(status);
   });
 });
 
@@ -61,9 +61,9 @@ describe("doctor checks against mock servers", () => {
   it("the replicas check warns if a proxy spreads a pipeline over several connections", async () => {
     let id = 0;
     const pool = server("another host", ([name]) => ({ result: name === "CLIENT" ? (id++ % 3) + 1 : 1 }));
-    expect(await run(replicas, pool)).toMatchObject({ status: "problem", severity: "warning" });
+    expect(await run(replicasCheck, pool)).toMatchObject({ status: "problem", severity: "warning" });
     const one = server("another host", ([name]) => ({ result: name === "CLIENT" ? 7 : 1 }));
-    expect(await run(replicas, one)).toMatchObject({ status: "fine", data: { replicas: 1 } });
+    expect(await run(replicasCheck, one)).toMatchObject({ status: "fine", data: { replicas: 1 } });
   });
 
   it.each([
@@ -72,12 +72,12 @@ describe("doctor checks against mock servers", () => {
     [{ error: "ERR max requests limit exceeded" }, "unknown"],
   ])("if redis.sha1hex replies with %o, the hashing check reports %s", async (answer, status) => {
     const database = server("Upstash", () => answer);
-    expect(await run(hashing, database)).toMatchObject({ status });
+    expect(await run(sha1Check, database)).toMatchObject({ status });
   });
 
   it("the eviction check refers the user to the console if Upstash hides the eviction policy", async () => {
     const upstash = server("Upstash", ([name]) => (name === "INFO" ? { result: "# Memory\r\n" } : undefined));
-    expect(await run(eviction, upstash)).toMatchObject({
+    expect(await run(evictionCheck, upstash)).toMatchObject({
       status: "not-supported",
       severity: "warning",
       cure: expect.stringContaining("console"),
@@ -90,7 +90,7 @@ describe("doctor checks against mock servers", () => {
   ])("missing key locking support on %s is reported with severity %s", async (host, severity) => {
     const error = "ERR Unexpected flag in script shebang: allow-key-locking";
     const finding = await run(
-      keyLocking,
+      keyLockingCheck,
       server(host, () => ({ error })),
     );
     expect(finding).toMatchObject({ status: "not-supported", severity });
@@ -98,7 +98,7 @@ describe("doctor checks against mock servers", () => {
 
   it("the key locking check reports not-supported with severity none if Kvrocks rejects the flag", async () => {
     const kvrocks = server("this machine", () => ({ error: "ERR Unknown flag given: allow-key-locking" }));
-    expect(await run(keyLocking, kvrocks)).toMatchObject({ status: "not-supported", severity: "none" });
+    expect(await run(keyLockingCheck, kvrocks)).toMatchObject({ status: "not-supported", severity: "none" });
   });
 
   it.each([1, 9, 64, 124, 146, 255])(
@@ -119,7 +119,7 @@ describe("doctor checks against mock servers", () => {
           : { result: Number(count) };
       };
       try {
-        const checking = run(scriptLimit, { ...host, ask });
+        const checking = run(scriptLimitCheck, { ...host, ask });
         await vi.runAllTimersAsync();
         const { status, data } = await checking;
         expect(status).toBe("fine");
@@ -139,8 +139,8 @@ describe("doctor checks against mock servers", () => {
       sent.push(name);
       return { result: name === "INFO" ? "instantaneous_ops_per_sec:3000\r\n" : 1 };
     });
-    expect(await run(scriptLimit, busy)).toMatchObject({ status: "not-tried" });
-    expect(await run(scriptLimit, busy, { scriptLimit: false })).toMatchObject({ status: "not-tried" });
+    expect(await run(scriptLimitCheck, busy)).toMatchObject({ status: "not-tried" });
+    expect(await run(scriptLimitCheck, busy, { scriptLimit: false })).toMatchObject({ status: "not-tried" });
     expect(sent).toEqual(["INFO"]);
   });
 });
@@ -149,7 +149,7 @@ it("doctor reports an unexpected error in one check and still runs the other che
   const broken: Check = { id: "broken", run: () => Promise.reject(new TypeError("oops")) };
   const works = server("this machine", () => ({ result: ["1", "2"] }));
   const { signal } = new AbortController();
-  const { findings } = await examine(works, [broken, connection], {
+  const { findings } = await runChecks(works, [broken, connectionCheck], {
     namespace: "holdfast",
     scriptLimit: false,
     signal,
@@ -166,5 +166,5 @@ it("doctor checks every command in the documented ACL rule for locks", () => {
   const listed = [...rules.matchAll(/\+(\w+)/g)].map(([, name = ""]) => name.toUpperCase());
   // Other checks cover these commands.
   const elsewhere = ["EVAL", "EVALSHA", "RESTORE", "SUBSCRIBE", "PUBLISH"];
-  expect([...COMMANDS, ...elsewhere].sort()).toEqual(listed.sort());
+  expect([...REQUIRED_COMMANDS, ...elsewhere].sort()).toEqual(listed.sort());
 });

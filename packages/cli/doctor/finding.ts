@@ -39,14 +39,14 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
  * Whether the error says that the plan's quota or budget is exhausted. The HTTP status isn't enough to tell, because
  * Upstash may use the same one for an invalid token.
  */
-function isUsedUp(error: string): boolean {
+function isQuotaExhausted(error: string): boolean {
   const line = error.replace(/^HTTP \d+: /, "");
   return findRefusalReason(line) === "quota" || isStoppedError(line);
 }
 
 /** Matches several wordings, because they vary between servers, including inside scripts. */
-export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
-  if (isUsedUp(error)) return "unknown";
+export function classifyRejection(error: string): "not-allowed" | "not-supported" | "unknown" {
+  if (isQuotaExhausted(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
     return "not-allowed";
   if (/unknown .*command|not (?:available|supported|implemented)|unsupported|no such command/i.test(error))
@@ -59,30 +59,30 @@ export function classifyRefusal(error: string): "not-allowed" | "not-supported" 
  *
  * @param effect - Describes the error's impact. It's appended to the advice unless the error is about the quota.
  */
-export function refused(
+export function rejectionFinding(
   namespace: string,
   severity: Severity,
   error: string,
-  cures: Partial<Record<ReturnType<typeof classifyRefusal>, string>> = {},
+  fixByStatus: Partial<Record<ReturnType<typeof classifyRejection>, string>> = {},
   effect = "",
 ): Finding {
-  const status = classifyRefusal(error);
-  if (isUsedUp(error))
+  const status = classifyRejection(error);
+  if (isQuotaExhausted(error))
     return { status, severity, found: error, cure: "Upgrade the database plan or raise its budget." };
-  const advice = (status === "not-allowed" && missingRight(error, namespace)) || cures[status];
+  const advice = (status === "not-allowed" && suggestAclFix(error, namespace)) || fixByStatus[status];
   const cure = [advice, effect].filter(Boolean).join(" ");
   return { status, severity, found: error, ...(cure && { cure }) };
 }
 
 /** Whether a permission error concerns keys. Redis 7.0 says "one of the keys", and Valkey says "a key". */
-export function deniesKeys(error: string): boolean {
+export function isKeyAccessDenied(error: string): boolean {
   return /\b(?:keys|access a key)\b/.test(error);
 }
 
-function missingRight(error: string, namespace: string): string | undefined {
+function suggestAclFix(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
   if (command) return `Add +${command} to the Redis user's ACL.`;
-  if (deniesKeys(error))
+  if (isKeyAccessDenied(error))
     return `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`;
   if (/\bchannels?\b/.test(error))
     return `Add "&${namespace}:*" to the Redis user's ACL. In Redis 7, new users have no channel access.`;
@@ -90,7 +90,7 @@ function missingRight(error: string, namespace: string): string | undefined {
 }
 
 /** A check's environment. Keys that a check writes are deleted afterward, and have a TTL in case deletion fails. */
-export interface Context {
+export interface CheckContext {
   readonly database: Database;
   /** The lock namespace. The Redis user may have no access to keys outside it. */
   readonly namespace: string;
@@ -112,11 +112,11 @@ export interface Check {
   /** A stable, machine-readable ID. */
   readonly id: string;
   /** Runs the check in isolation, because it measures time or affects other checks. */
-  readonly alone?: true;
+  readonly isolated?: true;
   /** Set if locks still work when this check fails. */
   readonly optional?: true;
   /** Skips the check if the connection failed, since the result would be misleading. */
   readonly needsConnection?: true;
   /** Throwing makes the result `unknown`, unless the error indicates a missing permission or feature. */
-  run(context: Context): Promise<Finding>;
+  run(context: CheckContext): Promise<Finding>;
 }

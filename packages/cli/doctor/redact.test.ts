@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { kindOfHost, redactor } from "./redact.ts";
+import { classifyHost, createRedactor } from "./redact.ts";
 
 describe("redaction of server messages in the doctor report", () => {
-  const clean = redactor("rediss://al%40ice:p%40ss-word@eu1-fine-cat-30123.upstash.io:6379", "AYNgAS2553");
+  const clean = createRedactor(
+    "rediss://al%40ice:p%40ss-word@eu1-fine-cat-30123.upstash.io:6379",
+    "AYNgAS2553",
+  );
 
   it.each([
     ["WRONGPASS for al@ice with p@ss-word or p%40ss-word", "WRONGPASS for … with … or …"],
@@ -18,7 +21,9 @@ describe("redaction of server messages in the doctor report", () => {
   });
 
   it("redacts a one-letter password only as a whole word, not inside other words", () => {
-    expect(redactor("redis://:p@localhost")("NOPERM no permission for p")).toBe("NOPERM no permission for …");
+    expect(createRedactor("redis://:p@localhost")("NOPERM no permission for p")).toBe(
+      "NOPERM no permission for …",
+    );
   });
 
   it("truncates long messages to 200 characters", () => {
@@ -35,6 +40,6 @@ it.each([
   ["redis://redis:6379", "a private network"],
   ["https://redis.example.com", "another host"],
   ["https://upstash.io.example.com", "another host"],
-])("kindOfHost describes %s as '%s'", (url, kind) => {
-  expect(kindOfHost(url)).toBe(kind);
+])("classifyHost describes %s as '%s'", (url, kind) => {
+  expect(classifyHost(url)).toBe(kind);
 });

@@ -1,37 +1,40 @@
 const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?\b|\[[\da-f]*:[\da-f:]+\](?::\d+)?/gi;
 /** Generated tokens, digests and passwords. */
-const LONG_WORD = /\b[\w+=-]{32,}/g;
+const TOKEN_LIKE = /\b[\w+=-]{32,}/g;
 /** The location in a script, which Redis adds to errors. */
-const PLACE = / script:(?: \S+)? on @\w+:\d+\.?/g;
-const LONGEST = 200;
+const SCRIPT_LOCATION = / script:(?: \S+)? on @\w+:\d+\.?/g;
+const MAX_LENGTH = 200;
 
-export function redactor(url: string, ...secrets: readonly string[]): (text: string) => string {
+export function createRedactor(url: string, ...secrets: readonly string[]): (text: string) => string {
   const { hostname, username, password } = new URL(url);
-  const known = [...secrets, hostname, password, username === "default" ? "" : username]
-    .flatMap((secret) => [secret, decoded(secret)])
+  const knownSecrets = [...secrets, hostname, password, username === "default" ? "" : username]
+    .flatMap((secret) => [secret, safeDecode(secret)])
     .filter((secret) => secret !== "")
     .sort((a, b) => b.length - a.length);
   return (text) => {
-    let clean = text;
+    let redacted = text;
     // Redact short secrets only as whole words. If part of an ordinary word were replaced, a reader could guess the
     // missing letters, and so the secret.
-    for (const secret of known)
-      clean = secret.length < 8 ? clean.replaceAll(wholeWord(secret), "…") : clean.replaceAll(secret, "…");
-    return clean
-      .replaceAll(PLACE, "")
+    for (const secret of knownSecrets)
+      redacted =
+        secret.length < 8
+          ? redacted.replaceAll(wholeWordPattern(secret), "…")
+          : redacted.replaceAll(secret, "…");
+    return redacted
+      .replaceAll(SCRIPT_LOCATION, "")
       .replaceAll(ADDRESS, "…")
-      .replaceAll(LONG_WORD, "…")
+      .replaceAll(TOKEN_LIKE, "…")
       .replaceAll(/\s+/g, " ")
       .trim()
-      .slice(0, LONGEST);
+      .slice(0, MAX_LENGTH);
   };
 }
 
-function wholeWord(text: string): RegExp {
+function wholeWordPattern(text: string): RegExp {
   return new RegExp(`(?<!\\w)${text.replaceAll(/[^\w]/g, "\\$&")}(?!\\w)`, "g");
 }
 
-function decoded(text: string): string {
+function safeDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -52,7 +55,7 @@ const PROVIDERS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Classifies the host without revealing its name. */
-export function kindOfHost(url: string): string {
+export function classifyHost(url: string): string {
   const { hostname } = new URL(url);
   return PROVIDERS.find(([pattern]) => pattern.test(hostname))?.[1] ?? "another host";
 }

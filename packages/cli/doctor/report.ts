@@ -1,12 +1,12 @@
-import { table } from "../output/text.ts";
+import { formatTable } from "../output/text.ts";
 import type { Database } from "./database.ts";
-import type { Examination } from "./run-checks.ts";
+import type { CheckResults } from "./run-checks.ts";
 
 /** The `--json` output. Like the text report, it's safe to post in an issue. */
 export type Report = ReturnType<typeof createReport>;
 
-export function createReport({ over, host }: Database, examination: Examination, holdfast: string) {
-  const { findings, keysLeft, tookMs } = examination;
+export function createReport({ over, host }: Database, results: CheckResults, holdfast: string) {
+  const { findings, keysLeft, tookMs } = results;
   return {
     /** Whether locks work with this database. */
     ok: findings.every(({ severity }) => severity !== "error"),
@@ -18,28 +18,34 @@ export function createReport({ over, host }: Database, examination: Examination,
   };
 }
 
-const WIDTHS = [14, 15, 48, 48];
+const COLUMN_WIDTHS = [14, 15, 48, 48];
 
-export function reportText({ versions, database, tookMs, keysLeft, checks, ok }: Report): string {
+export function formatReport({ versions, database, tookMs, keysLeft, checks, ok }: Report): string {
   const rows = checks.map(({ check, status, found, cure = "" }, i) => {
     // When multiple checks fail for the same reason, show the advice only once.
-    const same = checks.slice(0, i).find((earlier) => earlier.found === found && earlier.status === status);
-    return [check, status.replace("-", " "), ...(same ? [`same as ${same.check}`, ""] : [found, cure])];
+    const duplicate = checks
+      .slice(0, i)
+      .find((earlier) => earlier.found === found && earlier.status === status);
+    return [
+      check,
+      status.replace("-", " "),
+      ...(duplicate ? [`same as ${duplicate.check}`, ""] : [found, cure]),
+    ];
   });
   const errors = checks.filter(({ severity }) => severity === "error");
-  const failed = errors.map(({ check }) => check).join(", ");
-  const worth = checks.filter(({ severity }) => severity === "warning").map(({ check }) => check);
+  const failedChecks = errors.map(({ check }) => check).join(", ");
+  const warningChecks = checks.filter(({ severity }) => severity === "warning").map(({ check }) => check);
   return [
     `holdfast ${versions.holdfast}, Node ${versions.node}; ${database.over} database on ${database.host}; took ${(tookMs / 1000).toFixed(1)} s`,
     "",
-    table(["CHECK", "RESULT", "FOUND", "WHAT TO DO"], rows, WIDTHS),
+    formatTable(["CHECK", "RESULT", "FOUND", "WHAT TO DO"], rows, COLUMN_WIDTHS),
     "",
     ok
       ? "Locks work with this database."
       : errors.every(({ status }) => status === "unknown")
-        ? `Could not determine whether locks work with this database. Inconclusive checks: ${failed}.`
-        : `Locks do not work with this database, or are unsafe. Failed checks: ${failed}.`,
-    ...(ok && worth.length > 0 ? [`Checks with warnings: ${worth.join(", ")}.`] : []),
+        ? `Could not determine whether locks work with this database. Inconclusive checks: ${failedChecks}.`
+        : `Locks do not work with this database, or are unsafe. Failed checks: ${failedChecks}.`,
+    ...(ok && warningChecks.length > 0 ? [`Checks with warnings: ${warningChecks.join(", ")}.`] : []),
     ...(keysLeft > 0
       ? [`Up to ${keysLeft} test keys could not be deleted; they will expire within minutes.`]
       : []),

@@ -1,6 +1,6 @@
 import type { JobStatus } from "@holdfast/sdk/cron";
 import { expect, it } from "vitest";
-import { jobJson, jobsText } from "./jobs.ts";
+import { formatJobs, jobToJson } from "./jobs.ts";
 
 it.each([
   ["failed", "failed"],
@@ -21,7 +21,7 @@ it.each([
       state,
       error: null,
     };
-    expect(jobsText([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
-    expect(jobJson(job)).toMatchObject({ state, overdue: true });
+    expect(formatJobs([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
+    expect(jobToJson(job)).toMatchObject({ state, overdue: true });
   },
 );

@@ -1,8 +1,8 @@
 import type { JobStatus, RunRecord } from "@holdfast/sdk/cron";
-import { moment, span, table } from "./text.ts";
+import { formatDuration, formatTable, formatTimestamp } from "./text.ts";
 
 /** Formats a run for the stable `--json` output. Times are ISO 8601, from the server's clock. */
-export function runJson(run: RunRecord): object {
+export function runToJson(run: RunRecord): object {
   const { occurrence, state, why = null, attempt, fence, scheduledAt, startedAt, endedAt, host, error } = run;
   return {
     occurrence,
@@ -10,15 +10,15 @@ export function runJson(run: RunRecord): object {
     why,
     attempt,
     fence,
-    scheduledAt: scheduledAt === null ? null : moment(scheduledAt),
-    startedAt: moment(startedAt),
-    endedAt: endedAt === null ? null : moment(endedAt),
+    scheduledAt: scheduledAt === null ? null : formatTimestamp(scheduledAt),
+    startedAt: formatTimestamp(startedAt),
+    endedAt: endedAt === null ? null : formatTimestamp(endedAt),
     host,
     error,
   };
 }
 
-export function jobJson(status: JobStatus): object {
+export function jobToJson(status: JobStatus): object {
   const { job, schedule, timeZone, state, overdue, lastSucceededAt, nextAt, latest } = status;
   return {
     job,
@@ -28,26 +28,26 @@ export function jobJson(status: JobStatus): object {
     overdue,
     lastSucceededAt,
     nextAt,
-    latest: latest && runJson(latest),
+    latest: latest && runToJson(latest),
   };
 }
 
 /** One line per run, latest first. */
-export function runsText(runs: readonly RunRecord[]): string {
+export function formatRuns(runs: readonly RunRecord[]): string {
   if (runs.length === 0) return "No runs.";
   const rows = runs.map(({ startedAt, endedAt, occurrence, state, why, attempt, host, error }) => [
-    moment(startedAt),
+    formatTimestamp(startedAt),
     occurrence,
     why === undefined ? state : `${state}: ${why}`,
     attempt || "-",
-    endedAt === null || state === "skipped" ? "-" : span(endedAt - startedAt),
+    endedAt === null || state === "skipped" ? "-" : formatDuration(endedAt - startedAt),
     host ?? "-",
     error ?? "-",
   ]);
-  return table(["STARTED", "OCCURRENCE", "STATE", "ATTEMPT", "TOOK", "HOST", "ERROR"], rows);
+  return formatTable(["STARTED", "OCCURRENCE", "STATE", "ATTEMPT", "TOOK", "HOST", "ERROR"], rows);
 }
 
-export function jobsText(jobs: readonly JobStatus[]): string {
+export function formatJobs(jobs: readonly JobStatus[]): string {
   if (jobs.length === 0) return "No jobs.";
   const rows = jobs.map(({ job, state, latest, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [
     job,
@@ -58,5 +58,5 @@ export function jobsText(jobs: readonly JobStatus[]): string {
     nextAt?.toISOString() ?? "-",
     schedule === null ? "-" : timeZone === "UTC" ? schedule : `${schedule} ${timeZone}`,
   ]);
-  return table(["JOB", "STATE", "LATEST", "LAST SUCCESS", "NEXT", "SCHEDULE"], rows);
+  return formatTable(["JOB", "STATE", "LATEST", "LAST SUCCESS", "NEXT", "SCHEDULE"], rows);
 }

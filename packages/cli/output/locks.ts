@@ -1,8 +1,8 @@
 import type { Holder, Inspection, Waiter } from "@holdfast/sdk";
-import { moment, span, table } from "./text.ts";
+import { formatDuration, formatTable, formatTimestamp } from "./text.ts";
 
 /** Formats a lock for the stable `--json` output. Times are ISO 8601, from the local clock. */
-export function lockJson(lock: Inspection): object {
+export function lockToJson(lock: Inspection): object {
   const { name, kind = null, held, capacity, used, waiting, lastFence } = lock;
   return {
     name,
@@ -16,64 +16,75 @@ export function lockJson(lock: Inspection): object {
       const { fence, expiresAt } = holder;
       const renewedAt = holder.renewedAt;
       const times = {
-        renewedAt: renewedAt === undefined ? null : moment(renewedAt),
-        expiresAt: moment(expiresAt),
+        renewedAt: renewedAt === undefined ? null : formatTimestamp(renewedAt),
+        expiresAt: formatTimestamp(expiresAt),
       };
-      return { ...contender(holder), fence, ...times };
+      return { ...holderOrWaiterToJson(holder), fence, ...times };
     }),
     waiters: lock.waiters.map((waiter) => ({
-      ...contender(waiter),
+      ...holderOrWaiterToJson(waiter),
       position: waiter.position,
       gone: waiter.gone ?? false,
     })),
   };
 }
 
-function contender({ hash, mode, weight, since, metadata = null }: Holder | Waiter): object {
-  return { hash, mode, weight, since: moment(since), metadata };
+function holderOrWaiterToJson({ hash, mode, weight, since, metadata = null }: Holder | Waiter): object {
+  return { hash, mode, weight, since: formatTimestamp(since), metadata };
 }
 
-export function locksText(locks: readonly Inspection[]): string {
+export function formatLocks(locks: readonly Inspection[]): string {
   if (locks.length === 0) return "No locks.";
   const rows = locks.map((lock) => {
     const { name, kind = "-", holders } = lock;
     const [first] = holders;
-    const lastEnd = Math.max(...holders.map(({ expiresAt }) => expiresAt));
-    const held = first ? [ago(first.since), until(lastEnd), describeHolder(first.metadata)] : ["-", "-", "-"];
-    return [name, kind, state(lock), queue(lock), ...held];
+    const latestExpiry = Math.max(...holders.map(({ expiresAt }) => expiresAt));
+    const holderColumns = first
+      ? [timeSince(first.since), timeUntil(latestExpiry), describeHolder(first.metadata)]
+      : ["-", "-", "-"];
+    return [name, kind, formatState(lock), formatWaiting(lock), ...holderColumns];
   });
-  return table(["NAME", "KIND", "STATE", "WAITING", "HELD FOR", "FREE IN", "BY"], rows);
+  return formatTable(["NAME", "KIND", "STATE", "WAITING", "HELD FOR", "FREE IN", "BY"], rows);
 }
 
-export function lockText(lock: Inspection): string {
+export function formatLock(lock: Inspection): string {
   const { name, kind = "-", lastFence, holders, waiters, waiting } = lock;
   const parts = [
-    table(["NAME", "KIND", "STATE", "LAST FENCE"], [[name, kind, state(lock), lastFence || "-"]]),
+    formatTable(["NAME", "KIND", "STATE", "LAST FENCE"], [[name, kind, formatState(lock), lastFence || "-"]]),
   ];
   if (holders.length > 0)
     parts.push(
-      table(
+      formatTable(
         ["HOLDER", "MODE", "WEIGHT", "FENCE", "HELD FOR", "FREE IN", "RENEWED", "METADATA"],
         holders.map((holder) => {
           const { hash, mode, weight, fence, since, expiresAt, metadata } = holder;
           const renewedAt = holder.renewedAt;
-          const renewed = renewedAt === undefined ? "never" : `${ago(renewedAt)} ago`;
-          return [short(hash), mode, weight, fence, ago(since), until(expiresAt), renewed, data(metadata)];
+          const renewed = renewedAt === undefined ? "never" : `${timeSince(renewedAt)} ago`;
+          return [
+            shortHash(hash),
+            mode,
+            weight,
+            fence,
+            timeSince(since),
+            timeUntil(expiresAt),
+            renewed,
+            formatMetadata(metadata),
+          ];
         }),
       ),
     );
   if (waiters.length > 0)
     parts.push(
-      table(
+      formatTable(
         ["WAITER", "PLACE", "MODE", "WEIGHT", "WAITS FOR", "METADATA"],
         waiters.map(({ hash, position, mode, weight, since, metadata, gone }) => {
           return [
-            short(hash),
+            shortHash(hash),
             gone ? `${position} (gone)` : position,
             mode,
             weight,
-            ago(since),
-            data(metadata),
+            timeSince(since),
+            formatMetadata(metadata),
           ];
         }),
       ),
@@ -83,12 +94,12 @@ export function lockText(lock: Inspection): string {
 }
 
 /** Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're counted separately. */
-function queue({ waiting, waiters }: Inspection): string {
-  const gone = waiters.filter((waiter) => waiter.gone).length;
-  return gone === 0 ? String(waiting) : `${waiting - gone} (+${gone} gone)`;
+function formatWaiting({ waiting, waiters }: Inspection): string {
+  const goneCount = waiters.filter((waiter) => waiter.gone).length;
+  return goneCount === 0 ? String(waiting) : `${waiting - goneCount} (+${goneCount} gone)`;
 }
 
-function state({ held, kind, used, capacity, holders }: Inspection): string {
+function formatState({ held, kind, used, capacity, holders }: Inspection): string {
   if (!held) return "free";
   if (kind === "semaphore") return `${used} of ${capacity}`;
   if (kind === "readwrite" && holders[0]?.mode === "shared") return `${used} reading`;
@@ -101,18 +112,18 @@ function describeHolder(metadata: unknown): string {
   return typeof host === "string" ? `${host}${typeof pid === "number" ? `:${pid}` : ""}` : "-";
 }
 
-function short(hash: string): string {
+function shortHash(hash: string): string {
   return hash.slice(0, 10);
 }
 
-function data(metadata: unknown): string {
+function formatMetadata(metadata: unknown): string {
   return metadata === undefined || metadata === null ? "-" : JSON.stringify(metadata);
 }
 
-function ago(ms: number): string {
-  return span(Date.now() - ms);
+function timeSince(ms: number): string {
+  return formatDuration(Date.now() - ms);
 }
 
-function until(ms: number): string {
-  return span(ms - Date.now());
+function timeUntil(ms: number): string {
+  return formatDuration(ms - Date.now());
 }

@@ -1,25 +1,29 @@
 import type { Outcome } from "@holdfast/sdk/cron";
-import { moment, span } from "./text.ts";
+import { formatDuration, formatTimestamp } from "./text.ts";
 
 const MINUTE_MS = 60_000;
 
-interface Start {
+interface RunInfo {
   readonly startedMs: number;
   readonly verbose: boolean;
   readonly quiet: boolean;
 }
 
 /** Routine runs are silent because cron(8) emails all output. */
-export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] {
+export function outcomeMessages(outcome: Outcome<void>, runInfo: RunInfo): string[] {
   const messages: string[] = [];
   const lateMs = "lateMs" in outcome ? outcome.lateMs : undefined;
   if (outcome.outcome === "skipped" && outcome.why === "succeeded") {
-    if (start.verbose || lateMs !== undefined || (!start.quiet && mayBeByHand(outcome.occurrence, start)))
+    if (
+      runInfo.verbose ||
+      lateMs !== undefined ||
+      (!runInfo.quiet && mayBeManualRun(outcome.occurrence, runInfo))
+    )
       messages.push(`${describeOutcome(outcome)} To run it again, add --force.`);
-  } else if (start.verbose) messages.push(describeOutcome(outcome));
+  } else if (runInfo.verbose) messages.push(describeOutcome(outcome));
   if (lateMs !== undefined)
     messages.push(
-      `this run is off schedule: it started ${span(lateMs - (lateMs % MINUTE_MS))} after the last scheduled time. ` +
+      `this run is off schedule: it started ${formatDuration(lateMs - (lateMs % MINUTE_MS))} after the last scheduled time. ` +
         "If the scheduler wasn't delayed, it probably uses a different time zone. Pass that zone with --time-zone.",
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
@@ -31,28 +35,28 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
 }
 
 /** Whether the run might be manual: it has a terminal, or didn't start within a minute of its scheduled time. */
-function mayBeByHand(occurrence: string, { startedMs }: Start): boolean {
-  const isPunctual = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
-  return !isPunctual || process.stderr.isTTY === true;
+function mayBeManualRun(occurrence: string, { startedMs }: RunInfo): boolean {
+  const isOnTime = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
+  return !isOnTime || process.stderr.isTTY === true;
 }
 
 function describeOutcome(outcome: Outcome<void>): string {
-  const which = `${outcome.job} ${outcome.occurrence}`;
+  const runLabel = `${outcome.job} ${outcome.occurrence}`;
   switch (outcome.outcome) {
     case "ran":
-      return `${which}: succeeded after ${span(outcome.durationMs)}, attempt ${outcome.attempt}.`;
+      return `${runLabel}: succeeded after ${formatDuration(outcome.durationMs)}, attempt ${outcome.attempt}.`;
     case "waited":
-      return `${which}: succeeded in another process while this one waited.`;
+      return `${runLabel}: succeeded in another process while this one waited.`;
     case "skipped":
-      return `${which}: skipped: ${describeSkip(outcome)}.`;
+      return `${runLabel}: skipped: ${describeSkip(outcome)}.`;
     default:
-      return `${which}: no attempts left.`;
+      return `${runLabel}: no attempts left.`;
   }
 }
 
 function describeSkip(outcome: Extract<Outcome<void>, { outcome: "skipped" }>): string {
-  if (outcome.why === "succeeded") return `it succeeded at ${moment(outcome.endedAt.getTime())}`;
+  if (outcome.why === "succeeded") return `it succeeded at ${formatTimestamp(outcome.endedAt.getTime())}`;
   if (outcome.why === "running") return "it is running elsewhere";
   if (outcome.why === "overlap") return "another occurrence is running";
-  return `another occurrence started recently; this one can start in ${span(outcome.retryAfterMs ?? 0)}`;
+  return `another occurrence started recently; this one can start in ${formatDuration(outcome.retryAfterMs ?? 0)}`;
 }

@@ -4,7 +4,7 @@ import { wrapAnsi } from "fast-wrap-ansi";
 import prettyMs from "pretty-ms";
 
 /** Escapes control and invisible characters, so arbitrary names can't manipulate the terminal. */
-export function printable(text: string): string {
+export function escapeUnprintable(text: string): string {
   return text.replaceAll(
     /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu,
     (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`,
@@ -12,9 +12,9 @@ export function printable(text: string): string {
 }
 
 /** Returns bold text if the terminal supports it (no-color.org). */
-function heading(text: string): string {
-  const styled = process.stdout.isTTY && !process.env.NO_COLOR && process.env.TERM !== "dumb";
-  return styled ? styleText("bold", text) : text;
+function formatHeading(text: string): string {
+  const supportsStyle = process.stdout.isTTY && !process.env.NO_COLOR && process.env.TERM !== "dumb";
+  return supportsStyle ? styleText("bold", text) : text;
 }
 
 export function print(text: string): void {
@@ -22,38 +22,43 @@ export function print(text: string): void {
 }
 
 export function printMessage(text: string): void {
-  process.stderr.write(`holdfast: ${text.split("\n").map(printable).join("\n")}\n`);
+  process.stderr.write(`holdfast: ${text.split("\n").map(escapeUnprintable).join("\n")}\n`);
 }
 
-export function moment(ms: number): string {
+export function formatTimestamp(ms: number): string {
   return new Date(ms).toISOString();
 }
 
 /** Formats a duration without spaces: `2h5m`, `12s`, `340ms`. Negative durations become `0s`. */
-export function span(ms: number): string {
-  const whole = ms < 1000 ? Math.max(Math.round(ms), 0) : Math.floor(ms / 1000) * 1000;
-  return whole === 0 ? "0s" : prettyMs(whole, { unitCount: 2, hideYear: true }).replaceAll(" ", "");
+export function formatDuration(ms: number): string {
+  const roundedMs = ms < 1000 ? Math.max(Math.round(ms), 0) : Math.floor(ms / 1000) * 1000;
+  return roundedMs === 0 ? "0s" : prettyMs(roundedMs, { unitCount: 2, hideYear: true }).replaceAll(" ", "");
 }
 
-const GAP = 2;
+const COLUMN_GAP = 2;
 
 /**
  * Formats a table that both people and `awk` can read. Columns are aligned and two spaces apart. If `widths` (in
  * characters) is set, long cells wrap.
  */
-export function table(
-  head: readonly string[],
+export function formatTable(
+  headers: readonly string[],
   rows: readonly (readonly (string | number)[])[],
   widths?: readonly number[],
 ): string {
-  const grid = [head.map(heading), ...rows.map((row) => row.map((cell) => printable(String(cell))))];
-  const columns =
-    widths ?? head.map((_, i) => grid.reduce((most, row) => Math.max(most, widthOf(row[i] ?? "") + GAP), 0));
-  const pad = (text: string, i: number) => text + " ".repeat(Math.max((columns[i] ?? 0) - widthOf(text), 0));
+  const grid = [
+    headers.map(formatHeading),
+    ...rows.map((row) => row.map((cell) => escapeUnprintable(String(cell)))),
+  ];
+  const columnWidths =
+    widths ??
+    headers.map((_, i) => grid.reduce((max, row) => Math.max(max, widthOf(row[i] ?? "") + COLUMN_GAP), 0));
+  const pad = (text: string, i: number) =>
+    text + " ".repeat(Math.max((columnWidths[i] ?? 0) - widthOf(text), 0));
   return grid
     .flatMap((row) => {
       const cells = row.map((cell, i) =>
-        widths ? wrapAnsi(cell, (widths[i] ?? 0) - GAP).split("\n") : [cell],
+        widths ? wrapAnsi(cell, (widths[i] ?? 0) - COLUMN_GAP).split("\n") : [cell],
       );
       const height = Math.max(...cells.map(({ length }) => length));
       return Array.from({ length: height }, (_, line) =>

@@ -7,7 +7,7 @@ import { pages } from "@holdfast/service/dashboard";
 import { lockService, optionsFromVariables, Problem, type ServiceVariables } from "@holdfast/service/hono";
 import { createAdaptorServer, type HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
-import { backgroundWork, waitAtMost } from "../background.ts";
+import { trackBackgroundWork, waitAtMost } from "../background.ts";
 
 /**
  * Load balancers keep idle connections open for 60 s. If this server closed one sooner, a request sent on it could be
@@ -17,12 +17,12 @@ const KEEP_ALIVE_MS = 65_000;
 /** Keeps the whole shutdown under the 10 s that `docker stop` allows. */
 const GRACE_MS = 7000;
 /** Alerts are also checked at this interval, in case no requests arrive. */
-const LOOK_MS = 60_000;
+const ALERT_CHECK_INTERVAL_MS = 60_000;
 /**
  * How long shutdown waits for background work, such as leaving a lock's queue. It's short so that a server with no
  * in-flight requests stops within a second.
  */
-const SETTLE_MS = 600;
+const BACKGROUND_TIMEOUT_MS = 600;
 
 export interface ServerOptions {
   readonly host: string;
@@ -39,7 +39,7 @@ export interface RunningServer {
   /** The server's URL, without a trailing slash. */
   readonly url: string;
   /** Returns the reason the database is unusable, if any. */
-  trouble(): Promise<string | undefined>;
+  findDatabaseProblem(): Promise<string | undefined>;
   /**
    * Stops accepting connections and waits for in-flight requests and their background work. Requests waiting for a lock
    * are rejected immediately, and their clients retry on another instance.
@@ -55,13 +55,13 @@ export interface RunningServer {
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, variables, site, graceMs = GRACE_MS } = options;
-  const stopping = new AbortController();
+  const shutdownController = new AbortController();
   // Every waiting request adds a listener to this signal. Remove the limit so that Node 20 doesn't warn about a leak.
-  setMaxListeners(0, stopping.signal);
-  const app = createApp(variables, site, stopping.signal);
+  setMaxListeners(0, shutdownController.signal);
+  const app = createApp(variables, site, shutdownController.signal);
   /** Open event streams, tracked so that shutdown can close them. Their clients then reconnect. */
   const streams = new Set<ServerResponse>();
-  const { keep, settled } = backgroundWork();
+  const { keep, settled } = trackBackgroundWork();
   const context = {
     waitUntil: keep,
     passThroughOnException() {},
@@ -82,35 +82,35 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   server.keepAliveTimeout = KEEP_ALIVE_MS;
   server.listen(port, host);
   await once(server, "listening");
-  const looking = setInterval(() => {
+  const alertTimer = setInterval(() => {
     if (variables.HOLDFAST_ALERTS) void app.request("/healthz", undefined, {}, context);
-  }, LOOK_MS);
+  }, ALERT_CHECK_INTERVAL_MS);
 
   const stop = async () => {
-    clearInterval(looking);
+    clearInterval(alertTimer);
     const closed = once(server, "close");
     server.close();
-    stopping.abort();
+    shutdownController.abort();
     for (const stream of streams) stream.end();
     // A keep-alive connection stays open after its last response, so keep closing idle ones as requests finish.
-    const sweep = setInterval(() => server.closeIdleConnections(), 20);
+    const idleSweepTimer = setInterval(() => server.closeIdleConnections(), 20);
     await waitAtMost(graceMs, closed);
-    clearInterval(sweep);
+    clearInterval(idleSweepTimer);
     // The service cancels remaining requests when their connections close.
     server.closeAllConnections();
     await closed;
-    await waitAtMost(SETTLE_MS, settled());
+    await waitAtMost(BACKGROUND_TIMEOUT_MS, settled());
   };
-  let stopped: Promise<void> | undefined;
+  let stopPromise: Promise<void> | undefined;
   return {
     url: formatUrl(server.address() as AddressInfo),
-    async trouble() {
-      const answer = await app.request("/healthz", undefined, {}, context);
-      return answer.ok ? undefined : ((await answer.json()) as { detail: string }).detail;
+    async findDatabaseProblem() {
+      const response = await app.request("/healthz", undefined, {}, context);
+      return response.ok ? undefined : ((await response.json()) as { detail: string }).detail;
     },
     stop: () => {
-      stopped ??= stop();
-      return stopped;
+      stopPromise ??= stop();
+      return stopPromise;
     },
   };
 }
@@ -129,8 +129,8 @@ function formatUrl({ address, port }: AddressInfo): string {
 function createApp(variables: ServiceVariables, site: URL, stopping: AbortSignal): Hono {
   const app = new Hono();
   const { alerts, ...options } = optionsFromVariables(variables);
-  const checked = alerts && { alerts: { ...alerts, resolve: resolveAddresses } };
-  app.route("/", lockService({ ...options, ...checked, stopping }));
+  const alertOptions = alerts && { alerts: { ...alerts, resolve: resolveAddresses } };
+  app.route("/", lockService({ ...options, ...alertOptions, stopping }));
   app.route(
     "/",
     pages(({ url }) => serveFile(new URL(`.${new URL(url).pathname}`, site))),

@@ -3,12 +3,12 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { startGateway } from "./gateway.ts";
 import { DEFAULT_PORT, DEFAULT_TOKEN, type GatewayOptions, type GatewayToken } from "./options.ts";
 
-const number = (text: string): number => {
+const parseInteger = (text: string): number => {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError("Expected a non-negative integer.");
   return Number(text);
 };
 
-interface Given extends Omit<GatewayOptions, "tokens" | "redisUrl"> {
+interface CliOptions extends Omit<GatewayOptions, "tokens" | "redisUrl"> {
   port: number;
   token: string;
   readOnlyToken?: string;
@@ -20,7 +20,7 @@ const command = new Command("holdfast-gateway")
   .description(
     "An Upstash-compatible REST server that starts its own Redis or Valkey server, or proxies an existing one.",
   )
-  .option("--port <number>", "port to listen on, or 0 for any free port", number, DEFAULT_PORT)
+  .option("--port <number>", "port to listen on, or 0 for any free port", parseInteger, DEFAULT_PORT)
   .option("--host <address>", "interface to listen on", "127.0.0.1")
   .addOption(
     new Option("--token <token>", "token with full access")
@@ -55,7 +55,7 @@ const command = new Command("holdfast-gateway")
   })
   .parse();
 
-const { token, readOnlyToken, redis, ...options } = command.opts<Given>();
+const { token, readOnlyToken, redis, ...options } = command.opts<CliOptions>();
 const tokens: GatewayToken[] = [{ name: "standard", token, access: "full" }];
 if (readOnlyToken !== undefined)
   tokens.push({ name: "read-only", token: readOnlyToken, access: "read-only" });
@@ -63,15 +63,15 @@ if (readOnlyToken !== undefined)
 const usesUrl =
   redis !== undefined && !(options.redisServer && command.getOptionValueSource("redis") === "env");
 
-const explain = ({ code, message }: NodeJS.ErrnoException): string => {
-  const another = "choose another one with --port <number>";
-  if (code === "EADDRINUSE") return `port ${options.port} is in use; ${another}`;
-  return code === "EACCES" ? `port ${options.port} requires elevated privileges; ${another}` : message;
+const describeError = ({ code, message }: NodeJS.ErrnoException): string => {
+  const portHint = "choose another one with --port <number>";
+  if (code === "EADDRINUSE") return `port ${options.port} is in use; ${portHint}`;
+  return code === "EACCES" ? `port ${options.port} requires elevated privileges; ${portHint}` : message;
 };
 
 const gateway = await startGateway({ ...options, tokens, ...(usesUrl && { redisUrl: redis }) }).catch(
   (error) => {
-    process.stderr.write(`holdfast-gateway: ${explain(error)}\n`);
+    process.stderr.write(`holdfast-gateway: ${describeError(error)}\n`);
     process.exit(1);
   },
 );

@@ -2,13 +2,13 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Engine } from "./engine/engine.ts";
-import { Executor, readServerFacts } from "./execution/executor.ts";
+import { Executor, readServerInfo } from "./execution/executor.ts";
 import { type FaultControl, Faults } from "./execution/faults.ts";
 import { Meter, type MeterReading } from "./execution/meter.ts";
 import { createApp } from "./http/app.ts";
-import { tokenCheck } from "./http/context.ts";
+import { createTokenChecker } from "./http/context.ts";
 import { type GatewayOptions, parseOptions } from "./options.ts";
-import { plainValue } from "./reply.ts";
+import { toPlainValue } from "./reply.ts";
 
 /** A running gateway. */
 export interface Gateway {
@@ -49,7 +49,7 @@ export interface Gateway {
 export const startGateway = async (options: GatewayOptions = {}): Promise<Gateway> => {
   const settings = parseOptions(options);
   const { adminToken } = settings;
-  const closing = new AbortController();
+  const closeController = new AbortController();
   const engine = new Engine(settings);
   const faults = new Faults(settings.faults, settings.latencyMs);
   const meter = new Meter(engine);
@@ -57,7 +57,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
   let database = "";
 
   const shutDown = async (): Promise<void> => {
-    closing.abort();
+    closeController.abort();
     await engine.close();
     if (!server?.listening) return;
     const closed = once(server, "close");
@@ -67,19 +67,19 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
   };
 
   try {
-    const facts = await readServerFacts(engine);
-    database = `${facts.name} (${engine.origin})`;
+    const serverInfo = await readServerInfo(engine);
+    database = `${serverInfo.name} (${engine.origin})`;
     await meter.reset();
     const app = createApp({
       engine,
       faults,
       meter,
-      executor: new Executor(engine, facts, settings),
-      checkToken: tokenCheck(settings.tokens),
+      executor: new Executor(engine, serverInfo, settings),
+      checkToken: createTokenChecker(settings.tokens),
       checkAdminToken:
-        adminToken === undefined ? undefined : tokenCheck([{ token: adminToken, access: "full" }]),
+        adminToken === undefined ? undefined : createTokenChecker([{ token: adminToken, access: "full" }]),
       maxRequestBytes: settings.maxRequestBytes,
-      closing: closing.signal,
+      closing: closeController.signal,
     });
     server = createServer(app);
     server.listen(settings.port, settings.host);
@@ -90,7 +90,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
   }
 
   const { address, port } = server.address() as AddressInfo;
-  let closed: Promise<void> | undefined;
+  let closePromise: Promise<void> | undefined;
   return {
     url: `http://${address.includes(":") ? `[${address}]` : address}:${port}`,
     host: settings.host,
@@ -107,13 +107,13 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
       },
     },
     async command(...args) {
-      const reply = await meter.apart(args.map(String));
+      const reply = await meter.runUnmetered(args.map(String));
       if (reply instanceof Error) throw new Error(reply.message);
-      return plainValue(reply);
+      return toPlainValue(reply);
     },
     close: () => {
-      closed ??= shutDown();
-      return closed;
+      closePromise ??= shutDown();
+      return closePromise;
     },
   };
 };

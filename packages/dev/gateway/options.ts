@@ -49,29 +49,32 @@ export interface GatewayOptions {
   engineTimeoutMs?: number;
 }
 
-type WithoutDefault = "redisUrl" | "redisServer" | "adminToken";
+type OptionWithoutDefault = "redisUrl" | "redisServer" | "adminToken";
 
 interface Settings
-  extends Required<Omit<GatewayOptions, WithoutDefault>>,
-    Pick<GatewayOptions, WithoutDefault> {
+  extends Required<Omit<GatewayOptions, OptionWithoutDefault>>,
+    Pick<GatewayOptions, OptionWithoutDefault> {
   tokens: readonly GatewayToken[];
 }
 
 export const DEFAULT_PORT = 8079;
 export const DEFAULT_TOKEN = "local-token";
 
-const check = (holds: boolean, message: string): void => {
-  if (!holds) throw new TypeError(message);
+const check = (condition: boolean, message: string): void => {
+  if (!condition) throw new TypeError(message);
 };
 
 /** @throws TypeError naming the invalid option. */
 export const parseOptions = (options: GatewayOptions): Settings => {
-  const { tokens: given = DEFAULT_TOKEN } = options;
+  const { tokens: tokensOption = DEFAULT_TOKEN } = options;
   const settings: Settings = {
     ...options,
     port: options.port ?? DEFAULT_PORT,
     host: options.host ?? "127.0.0.1",
-    tokens: typeof given === "string" ? [{ name: "default", token: given, access: "full" }] : given,
+    tokens:
+      typeof tokensOption === "string"
+        ? [{ name: "default", token: tokensOption, access: "full" }]
+        : tokensOption,
     faults: options.faults ?? false,
     latencyMs: options.latencyMs ?? 0,
     strictKeyLocking: options.strictKeyLocking ?? false,
@@ -82,8 +85,8 @@ export const parseOptions = (options: GatewayOptions): Settings => {
   const { port, tokens, redisUrl, adminToken, latencyMs } = settings;
   check(Number.isInteger(port) && port >= 0 && port <= 65_535, "port: must be an integer from 0 to 65535");
   check(tokens.length > 0, "tokens: at least one token is required");
-  const different = new Set(tokens.map(({ token }) => token));
-  check(different.size === tokens.length, "tokens: the same token is listed twice");
+  const uniqueTokens = new Set(tokens.map(({ token }) => token));
+  check(uniqueTokens.size === tokens.length, "tokens: the same token is listed twice");
   for (const { token, access } of tokens) {
     check(typeof token === "string" && token !== "", "tokens: a token must not be empty");
     check(access === "full" || access === "read-only", 'tokens: access must be "full" or "read-only"');

@@ -7,47 +7,47 @@ export type Reply = Buffer | string | bigint | null | Error | Reply[];
 /** How strings are encoded in JSON. `utf8` replaces invalid bytes with U+FFFD. */
 type TextEncoding = "utf8" | "base64";
 
-export interface ReplyForm {
+export interface ReplyFormat {
   resp2: boolean;
   encoding: TextEncoding;
 }
 
 export type RequestKind = "single" | "pipeline" | "transaction";
 
-export interface Answer {
+export interface GatewayResponse {
   status: number;
   body: string | Buffer;
   headers: Readonly<Record<string, string>>;
 }
 
-export const JSON_TYPE: Readonly<Record<string, string>> = { "content-type": "application/json" };
-const RESP2_TYPE = { "content-type": "application/octet-stream" };
+export const JSON_HEADERS: Readonly<Record<string, string>> = { "content-type": "application/json" };
+const RESP2_HEADERS = { "content-type": "application/octet-stream" };
 
 export const errorBody = (message: string): string => JSON.stringify({ error: message });
 
-const string = (value: Buffer | string, encoding: TextEncoding): string =>
+const encodeString = (value: Buffer | string, encoding: TextEncoding): string =>
   encoding === "base64" ? `"${Buffer.from(value).toString("base64")}"` : JSON.stringify(value.toString());
 
-const value = (reply: Exclude<Reply, Error>, encoding: TextEncoding, top: boolean): string => {
+const encodeValue = (reply: Exclude<Reply, Error>, encoding: TextEncoding, isTopLevel: boolean): string => {
   if (reply === null) return "null";
-  if (Array.isArray(reply)) return `[${reply.map((item) => element(item, encoding)).join(",")}]`;
+  if (Array.isArray(reply)) return `[${reply.map((item) => encodeElement(item, encoding)).join(",")}]`;
   if (typeof reply === "bigint") return String(reply);
   // Don't encode a top-level "OK", because it's the only string that clients don't base64-decode.
-  if (top && reply.length === 2 && reply.toString() === "OK") return '"OK"';
-  return string(reply, encoding);
+  if (isTopLevel && reply.length === 2 && reply.toString() === "OK") return '"OK"';
+  return encodeString(reply, encoding);
 };
 
-const element = (reply: Reply, encoding: TextEncoding): string =>
-  reply instanceof Error ? string(reply.message, encoding) : value(reply, encoding, false);
+const encodeElement = (reply: Reply, encoding: TextEncoding): string =>
+  reply instanceof Error ? encodeString(reply.message, encoding) : encodeValue(reply, encoding, false);
 
 /** Returns `{"result": …}` or `{"error": "…"}`. Error messages are never encoded. */
 const jsonReply = (reply: Reply, encoding: TextEncoding): string =>
-  reply instanceof Error ? errorBody(reply.message) : `{"result":${value(reply, encoding, true)}}`;
+  reply instanceof Error ? errorBody(reply.message) : `{"result":${encodeValue(reply, encoding, true)}}`;
 
 /** Converts a reply to plain values for in-process callers: strings, numbers (if exact), null, and arrays. */
-export const plainValue = (reply: Reply): unknown => {
+export const toPlainValue = (reply: Reply): unknown => {
   if (reply instanceof Buffer) return reply.toString();
-  if (Array.isArray(reply)) return reply.map(plainValue);
+  if (Array.isArray(reply)) return reply.map(toPlainValue);
   if (typeof reply !== "bigint") return reply;
   const number = Number(reply);
   return Number.isSafeInteger(number) ? number : reply;
@@ -55,38 +55,39 @@ export const plainValue = (reply: Reply): unknown => {
 
 const CRLF = "\r\n";
 
-const parts = (reply: Reply, out: (string | Buffer)[]): void => {
+const appendResp2 = (reply: Reply, out: (string | Buffer)[]): void => {
   if (reply === null) out.push("$-1\r\n");
   else if (reply instanceof Error) out.push(`-${reply.message}${CRLF}`);
   else if (Array.isArray(reply)) {
     out.push(`*${reply.length}${CRLF}`);
-    for (const item of reply) parts(item, out);
+    for (const item of reply) appendResp2(item, out);
   } else if (reply instanceof Buffer) out.push(`$${reply.length}${CRLF}`, reply, CRLF);
   else out.push(`${typeof reply === "bigint" ? ":" : "+"}${reply}${CRLF}`);
 };
 
 /** Every nil becomes a null bulk string. */
-const resp2Replies = (replies: readonly Reply[]): Buffer => {
+const encodeResp2 = (replies: readonly Reply[]): Buffer => {
   const out: (string | Buffer)[] = [];
-  for (const reply of replies) parts(reply, out);
+  for (const reply of replies) appendResp2(reply, out);
   return Buffer.concat(out.map((part) => (typeof part === "string" ? Buffer.from(part) : part)));
 };
 
 /** Builds the response from the replies, or from the error that aborted a transaction. */
-export const answerOf = (
+export const buildResponse = (
   kind: RequestKind,
   outcome: readonly Reply[] | Error,
-  { resp2, encoding }: ReplyForm,
-): Answer => {
-  if (outcome instanceof Error) return { status: 400, body: errorBody(outcome.message), headers: JSON_TYPE };
+  { resp2, encoding }: ReplyFormat,
+): GatewayResponse => {
+  if (outcome instanceof Error)
+    return { status: 400, body: errorBody(outcome.message), headers: JSON_HEADERS };
   const [first = null] = outcome;
   const status = kind === "single" && first instanceof Error ? 400 : 200;
   // Transaction responses are always JSON, as on Upstash.
-  if (resp2 && kind !== "transaction") return { status, body: resp2Replies(outcome), headers: RESP2_TYPE };
+  if (resp2 && kind !== "transaction") return { status, body: encodeResp2(outcome), headers: RESP2_HEADERS };
   const replies = outcome.map((reply) => jsonReply(reply, encoding));
   return {
     status,
     body: kind === "single" ? (replies[0] ?? "") : `[${replies.join(",")}]`,
-    headers: JSON_TYPE,
+    headers: JSON_HEADERS,
   };
 };

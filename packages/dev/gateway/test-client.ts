@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { type Gateway, type GatewayOptions, startGateway } from "./index.ts";
 
-export interface Answer {
+export interface TestResponse {
   status: number;
   headers: Headers;
   text: string;
@@ -10,7 +10,7 @@ export interface Answer {
 }
 
 /** The method defaults to POST if there's a body. */
-export interface Ask {
+export interface RequestOptions {
   method?: string;
   headers?: Record<string, string>;
   /** Sent unchanged if it is a string, bytes or a stream, otherwise as JSON. */
@@ -18,10 +18,10 @@ export interface Ask {
   signal?: AbortSignal;
 }
 
-const BASE64 = { "Upstash-Encoding": "base64" };
+const BASE64_HEADERS = { "Upstash-Encoding": "base64" };
 
 /** A REST client that uses plain `fetch`, so tests see the raw requests and responses. */
-export class Wire {
+export class RestClient {
   readonly url: string;
   readonly #token: string | undefined;
 
@@ -30,48 +30,48 @@ export class Wire {
     this.#token = token;
   }
 
-  as(token: string | undefined): Wire {
-    return new Wire(this.url, token);
+  as(token: string | undefined): RestClient {
+    return new RestClient(this.url, token);
   }
 
   /** Returns the response before its body is read, for streams. */
-  fetch(path: string, { method, headers, body, signal }: Ask = {}): Promise<Response> {
+  fetch(path: string, { method, headers, body, signal }: RequestOptions = {}): Promise<Response> {
     return fetch(`${this.url}${path}`, {
       method: method ?? (body === undefined ? "GET" : "POST"),
       headers: {
         ...(this.#token === undefined ? {} : { authorization: `Bearer ${this.#token}` }),
         ...headers,
       },
-      ...(body === undefined ? {} : { body: payload(body), duplex: "half" }),
+      ...(body === undefined ? {} : { body: toRequestBody(body), duplex: "half" }),
       ...(signal === undefined ? {} : { signal }),
     } as RequestInit);
   }
 
-  async ask(path: string, ask: Ask = {}): Promise<Answer> {
-    const response = await this.fetch(path, ask);
+  async ask(path: string, options: RequestOptions = {}): Promise<TestResponse> {
+    const response = await this.fetch(path, options);
     const text = await response.text();
     const json: unknown = text === "" ? undefined : JSON.parse(text);
     return { status: response.status, headers: response.headers, text, json };
   }
 
-  run(...command: unknown[]): Promise<Answer> {
+  run(...command: unknown[]): Promise<TestResponse> {
     return this.ask("/", { body: command });
   }
 
-  run64(...command: unknown[]): Promise<Answer> {
-    return this.ask("/", { body: command, headers: BASE64 });
+  runBase64(...command: unknown[]): Promise<TestResponse> {
+    return this.ask("/", { body: command, headers: BASE64_HEADERS });
   }
 
-  pipeline(commands: unknown, headers: Record<string, string> = {}): Promise<Answer> {
+  pipeline(commands: unknown, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.ask("/pipeline", { body: commands, headers });
   }
 
-  multiExec(commands: unknown, headers: Record<string, string> = {}): Promise<Answer> {
+  multiExec(commands: unknown, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.ask("/multi-exec", { body: commands, headers });
   }
 }
 
-const payload = (body: unknown): BodyInit =>
+const toRequestBody = (body: unknown): BodyInit =>
   typeof body === "string" || body instanceof Uint8Array || body instanceof ReadableStream
     ? (body as BodyInit)
     : JSON.stringify(body);
@@ -83,18 +83,18 @@ export class SseStream {
   text = "";
   /** "ended": the server closed the stream normally; "broken": the connection failed. */
   state: "open" | "ended" | "broken" = "open";
-  readonly #left: AbortController;
+  readonly #abortController: AbortController;
 
-  constructor(response: Response, left: AbortController) {
+  constructor(response: Response, abortController: AbortController) {
     this.response = response;
-    this.#left = left;
+    this.#abortController = abortController;
     void this.#pump();
   }
 
   /** The `data:` lines, without the prefix. */
   get data(): string[] {
-    const whole = this.text.slice(0, this.text.lastIndexOf("\n") + 1);
-    return whole.split("\n").flatMap((line) => (line.startsWith("data: ") ? [line.slice(6)] : []));
+    const completeLines = this.text.slice(0, this.text.lastIndexOf("\n") + 1);
+    return completeLines.split("\n").flatMap((line) => (line.startsWith("data: ") ? [line.slice(6)] : []));
   }
 
   /** Waits for at least `count` `data:` lines. */
@@ -104,7 +104,7 @@ export class SseStream {
   }
 
   leave(): void {
-    this.#left.abort();
+    this.#abortController.abort();
   }
 
   async #pump(): Promise<void> {
@@ -120,20 +120,24 @@ export class SseStream {
 }
 
 /** Opens `/subscribe/…`, `/psubscribe/…` or `/monitor` like the published client. */
-export async function openStream(wire: Wire, path: string, ask: Ask = {}): Promise<SseStream> {
-  const left = new AbortController();
-  const headers = { Accept: "text/event-stream", ...ask.headers };
-  const request = { method: "POST", body: [], ...ask, headers, signal: left.signal };
-  return new SseStream(await wire.fetch(path, request), left);
+export async function openStream(
+  client: RestClient,
+  path: string,
+  options: RequestOptions = {},
+): Promise<SseStream> {
+  const abortController = new AbortController();
+  const headers = { Accept: "text/event-stream", ...options.headers };
+  const request = { method: "POST", body: [], ...options, headers, signal: abortController.signal };
+  return new SseStream(await client.fetch(path, request), abortController);
 }
 
 export const TOKEN = "conformance-token";
 
-export type TestGateway = Gateway & { readonly wire: Wire };
+export type TestGateway = Gateway & { readonly wire: RestClient };
 
 export async function startTestGateway(options: GatewayOptions = {}): Promise<TestGateway> {
   const gateway = await startGateway({ port: 0, tokens: TOKEN, ...options });
-  return { ...gateway, wire: new Wire(gateway.url, TOKEN) };
+  return { ...gateway, wire: new RestClient(gateway.url, TOKEN) };
 }
 
 export function isAlive(pid: number): boolean {
@@ -145,6 +149,6 @@ export function isAlive(pid: number): boolean {
 }
 
 /** Resolves once a script is blocking the engine. */
-export async function untilBusy(gateway: Gateway): Promise<void> {
+export async function waitUntilBusy(gateway: Gateway): Promise<void> {
   while (await Promise.race([gateway.command("PING"), sleep(200)]).catch(() => false));
 }

@@ -60,53 +60,53 @@ export function faultyFetch(
   { clock = platformClock }: FaultyFetchOptions = {},
 ): FaultyFetch {
   const requests: RecordedRequest[] = [];
-  let armed: { fault: FetchFault; left: number }[] = [];
+  let activeFaults: { fault: FetchFault; left: number }[] = [];
 
-  function take(commands: RecordedRequest["commands"], index: number): FetchFault[] {
-    const hits = armed.filter(({ fault }) => fault.when?.(commands, index) ?? true);
-    for (const hit of hits) hit.left--;
-    armed = armed.filter(({ left }) => left > 0);
-    return hits.map(({ fault }) => fault);
+  function consumeFaults(commands: RecordedRequest["commands"], index: number): FetchFault[] {
+    const matches = activeFaults.filter(({ fault }) => fault.when?.(commands, index) ?? true);
+    for (const match of matches) match.left--;
+    activeFaults = activeFaults.filter(({ left }) => left > 0);
+    return matches.map(({ fault }) => fault);
   }
 
-  async function faulty(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
+  async function fetchWithFaults(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
     const startedAt = clock.now();
-    const read = readRequest(input, init);
+    const parsed = readRequest(input, init);
     // Await only if necessary, so the request is recorded synchronously.
-    const { url, method, body, commands, resend, signal } = read instanceof Promise ? await read : read;
-    const faults = take(commands, requests.length);
+    const { url, method, body, commands, resend, signal } = parsed instanceof Promise ? await parsed : parsed;
+    const faults = consumeFaults(commands, requests.length);
     requests.push({ url, method, body, commands, startedAt, faults: faults.map(({ action }) => action) });
     if (faults.length === 0) return fetch(url, { ...resend, signal });
 
-    const heeded = faults.some((fault) => fault.ignoreAbort) ? null : signal;
-    heeded?.throwIfAborted();
+    const activeSignal = faults.some((fault) => fault.ignoreAbort) ? null : signal;
+    activeSignal?.throwIfAborted();
     // Omit the signal, because callers can't abort a request that's already on the network.
     const send: Send = () => fetch(url, resend);
-    const answer = faults.reduceRight<Send>((next, fault) => applyFault(fault, next, clock), send)();
-    return heeded ? untilAborted(answer, heeded) : answer;
+    const response = faults.reduceRight<Send>((next, fault) => applyFault(fault, next, clock), send)();
+    return activeSignal ? raceWithAbort(response, activeSignal) : response;
   }
 
   return {
-    fetch: faulty,
+    fetch: fetchWithFaults,
     requests,
     fail(fault) {
       const left = fault.times ?? 1;
       if (!(left > 0)) throw new TypeError("times: must be greater than 0");
       if ("delayMs" in fault && !(fault.delayMs >= 0 && fault.delayMs < 2 ** 31))
         throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
-      armed.push({ fault, left });
+      activeFaults.push({ fault, left });
     },
     clear() {
-      armed = [];
+      activeFaults = [];
       requests.length = 0;
     },
   };
 }
 
-function untilAborted(answer: Promise<Response>, signal: AbortSignal): Promise<Response> {
+function raceWithAbort(response: Promise<Response>, signal: AbortSignal): Promise<Response> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason);
     signal.addEventListener("abort", abort, { once: true });
-    answer.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
+    response.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
   });
 }

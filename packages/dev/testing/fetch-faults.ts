@@ -1,5 +1,5 @@
 import type { Clock } from "@holdfast/sdk";
-import { disturb, type Wire } from "../gateway/execution/inject-fault.ts";
+import { type FaultTransport, runWithFaults } from "../gateway/execution/inject-fault.ts";
 
 /** Which requests a fault affects. */
 export interface FaultTarget {
@@ -68,22 +68,22 @@ export type Send = () => Promise<Response>;
 export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "setTimeout">): Send {
   const error = fault.action === "status" ? `HTTP ${fault.status ?? 503} from an injected fault` : "";
   return () => {
-    const answers: Response[] = [];
+    const responses: Response[] = [];
     const execute = async () => {
-      const answer = await next();
+      const response = await next();
       // Buffer the response so a delay affects only the reply. Don't buffer it for `delay-request`, because that's the
       // only fault that can delay an event stream, and a stream can't be buffered.
-      answers.push(fault.action === "delay-request" ? answer : await buffered(answer));
+      responses.push(fault.action === "delay-request" ? response : await bufferResponse(response));
     };
-    return disturb([{ error, ...fault }], fetchWire(clock), execute, () => {
-      const first = fault.action !== "duplicate" || fault.answer === "first";
-      const answer = answers[first ? 0 : 1] as Response;
-      return fault.action === "garbage" ? garbled(answer, fault.body) : answer;
+    return runWithFaults([{ error, ...fault }], fetchFaultTransport(clock), execute, () => {
+      const useFirst = fault.action !== "duplicate" || fault.answer === "first";
+      const response = responses[useFirst ? 0 : 1] as Response;
+      return fault.action === "garbage" ? corruptResponse(response, fault.body) : response;
     });
   };
 }
 
-export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
+export function fetchFaultTransport(clock: Pick<Clock, "setTimeout">): FaultTransport<Response> {
   return {
     async flushScripts() {},
     async pause(ms) {
@@ -103,9 +103,9 @@ export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
   };
 }
 
-async function buffered(answer: Response): Promise<Response> {
-  const body = await answer.arrayBuffer();
-  const { status, statusText, headers } = answer;
+async function bufferResponse(response: Response): Promise<Response> {
+  const body = await response.arrayBuffer();
+  const { status, statusText, headers } = response;
   // These statuses don't allow a body, even an empty one.
   const isBodyless = [204, 205, 304].includes(status);
   return new Response(isBodyless ? null : body, { status, statusText, headers });
@@ -130,21 +130,22 @@ export type Garbage =
   | "wrong-types"
   | ((body: string) => string);
 
-const PAGE = "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";
+const HTML_ERROR_PAGE =
+  "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";
 
-async function garbled(answer: Response, garbage: Garbage): Promise<Response> {
-  const body = damage(await answer.text(), garbage);
+async function corruptResponse(response: Response, garbage: Garbage): Promise<Response> {
+  const body = corruptBody(await response.text(), garbage);
   const type = garbage === "html" ? "text/html" : "application/json";
   return new Response(body, { headers: { "content-type": type } });
 }
 
-function damage(body: string, garbage: Garbage): string {
+function corruptBody(body: string, garbage: Garbage): string {
   if (typeof garbage === "function") return garbage(body);
   switch (garbage) {
     case "truncated":
       return body.slice(0, Math.floor(body.length / 2));
     case "html":
-      return PAGE;
+      return HTML_ERROR_PAGE;
     case "empty":
       return "";
     case "error":

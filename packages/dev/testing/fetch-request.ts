@@ -1,5 +1,5 @@
 /** A buffered request that can be inspected and resent. */
-export interface ReadRequest {
+export interface BufferedRequest {
   readonly url: string;
   readonly method: string;
   readonly body: string;
@@ -13,37 +13,37 @@ export interface ReadRequest {
 export function readRequest(
   input: RequestInfo | URL,
   init: RequestInit = {},
-): ReadRequest | Promise<ReadRequest> {
+): BufferedRequest | Promise<BufferedRequest> {
   const body = init.body ?? "";
-  if (input instanceof Request || typeof body !== "string") return readOther(input, init);
-  return readParts(String(input), init, init.method ?? "GET", body, init.signal ?? null);
+  if (input instanceof Request || typeof body !== "string") return readRequestAsync(input, init);
+  return toBufferedRequest(String(input), init, init.method ?? "GET", body, init.signal ?? null);
 }
 
-async function readOther(input: RequestInfo | URL, init: RequestInit): Promise<ReadRequest> {
+async function readRequestAsync(input: RequestInfo | URL, init: RequestInit): Promise<BufferedRequest> {
   const original = input instanceof Request ? input : undefined;
   const { signal = original?.signal ?? null, ...rest } = init;
   // `Request` merges both arguments. Omit the signal, because an aborted request's body can't be read.
   const request = new Request(original?.clone() ?? input, { ...rest, signal: null });
   const { method, headers, redirect } = request;
-  return readParts(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
+  return toBufferedRequest(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
 }
 
-function readParts(
+function toBufferedRequest(
   url: string,
   init: RequestInit,
   method: string,
   body: string,
   signal: AbortSignal | null,
-): ReadRequest {
-  const verb = method.toUpperCase();
+): BufferedRequest {
+  const upperMethod = method.toUpperCase();
   const { signal: _, ...rest } = init;
-  const resend: RequestInit = { ...rest, method: verb, ...(body !== "" && { body }) };
-  return { url, method: verb, body, commands: parseCommands(url, verb, body), resend, signal };
+  const resend: RequestInit = { ...rest, method: upperMethod, ...(body !== "" && { body }) };
+  return { url, method: upperMethod, body, commands: parseCommands(url, upperMethod, body), resend, signal };
 }
 
-const BATCHES: ReadonlySet<string | undefined> = new Set(["pipeline", "multi-exec"]);
+const BATCH_PATHS: ReadonlySet<string | undefined> = new Set(["pipeline", "multi-exec"]);
 /** The body of these requests, `[]`, is not an argument. */
-const STREAMS: ReadonlySet<string | undefined> = new Set(["subscribe", "psubscribe", "monitor"]);
+const STREAM_PATHS: ReadonlySet<string | undefined> = new Set(["subscribe", "psubscribe", "monitor"]);
 
 /**
  * Parses the commands in an Upstash REST request: a JSON array in the body, an array of arrays for `/pipeline` and
@@ -51,9 +51,9 @@ const STREAMS: ReadonlySet<string | undefined> = new Set(["subscribe", "psubscri
  */
 export function parseCommands(url: string, method: string, body: string): string[][] {
   const path = splitPath(url);
-  if (path.length === 0) return readRows([json(body)]);
-  if (path.length === 1 && BATCHES.has(path[0])) return readRows(json(body));
-  const hasArgument = method !== "GET" && body !== "" && !STREAMS.has(path[0]);
+  if (path.length === 0) return readRows([parseJson(body)]);
+  if (path.length === 1 && BATCH_PATHS.has(path[0])) return readRows(parseJson(body));
+  const hasArgument = method !== "GET" && body !== "" && !STREAM_PATHS.has(path[0]);
   return [hasArgument ? [...path, body] : path];
 }
 
@@ -69,7 +69,7 @@ function splitPath(url: string): string[] {
   }
 }
 
-function json(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -28,7 +28,7 @@ export interface ManualClock extends Clock {
 
 const DEFAULT_WALL_MS = Date.UTC(2026, 0, 1);
 const MAX_TIMER_MS = 2_147_483_647;
-const MAX_TIMERS_AT_ONE_MOMENT = 10_000;
+const MAX_TIMERS_PER_INSTANT = 10_000;
 
 /**
  * Creates a test clock whose time passes only in `advance` and `freeze`.
@@ -41,31 +41,31 @@ const MAX_TIMERS_AT_ONE_MOMENT = 10_000;
  * await clock.advance(30_000);
  */
 export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number): ManualClock {
-  const time = createTimeline();
+  const timeline = createTimeline();
   let wallOffset = startWallMs;
   let advancing = false;
 
-  async function fireUntil(end: number): Promise<void> {
-    let [moment, firedAtThisMoment] = [time.nowMs, 0];
+  async function fireUntil(endMs: number): Promise<void> {
+    let [lastFiredAt, firedAtSameTime] = [timeline.nowMs, 0];
     await nextTask();
-    while (time.next(end)) {
-      firedAtThisMoment = time.nowMs > moment ? 0 : firedAtThisMoment + 1;
-      if (firedAtThisMoment > MAX_TIMERS_AT_ONE_MOMENT)
-        throw new Error(`more than ${MAX_TIMERS_AT_ONE_MOMENT} timers fired without time passing`);
-      moment = time.nowMs;
+    while (timeline.next(endMs)) {
+      firedAtSameTime = timeline.nowMs > lastFiredAt ? 0 : firedAtSameTime + 1;
+      if (firedAtSameTime > MAX_TIMERS_PER_INSTANT)
+        throw new Error(`more than ${MAX_TIMERS_PER_INSTANT} timers fired without time passing`);
+      lastFiredAt = timeline.nowMs;
       await nextTask();
     }
-    time.skip(Math.max(end - time.nowMs, 0));
+    timeline.skip(Math.max(endMs - timeline.nowMs, 0));
   }
 
   return {
-    now: () => time.nowMs,
-    wall: () => time.nowMs + wallOffset,
+    now: () => timeline.nowMs,
+    wall: () => timeline.nowMs + wallOffset,
     setTimeout(fn, ms) {
       // Throw on a NaN or oversized delay. Real platforms fire such a timer immediately, which would hide the caller's
       // bug.
       if (Number.isNaN(ms) || ms > MAX_TIMER_MS) throw new RangeError(`a timer cannot wait ${ms} ms`);
-      return time.at(time.nowMs + Math.max(ms, 0), fn);
+      return timeline.at(timeline.nowMs + Math.max(ms, 0), fn);
     },
     clearTimeout: (timer) => (timer as Planned | undefined)?.cancel(),
     randomBytes:
@@ -77,7 +77,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
       if (advancing) throw new Error("a previous advance() call on this clock is still running");
       advancing = true;
       try {
-        await fireUntil(time.nowMs + ms);
+        await fireUntil(timeline.nowMs + ms);
       } finally {
         advancing = false;
       }
@@ -87,10 +87,10 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
     },
     freeze(ms) {
       assertDuration(ms);
-      time.skip(ms);
+      timeline.skip(ms);
     },
     get pendingTimers() {
-      return time.pending;
+      return timeline.pending;
     },
   };
 }

@@ -28,9 +28,9 @@ interface Event {
 }
 
 export function createTimeline(): Timeline {
-  const planned = new TinyQueue<Event>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
+  const queue = new TinyQueue<Event>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
   let [nowMs, events, order, pending] = [0, 0, 0, 0];
-  const take = (event: Event) => {
+  const takeCallback = (event: Event) => {
     const { happen } = event;
     event.happen = undefined;
     if (happen) pending--;
@@ -49,14 +49,14 @@ export function createTimeline(): Timeline {
     at(atMs, happen) {
       if (Number.isNaN(atMs)) throw new Error("an event's time must not be NaN");
       const event: Event = { atMs: Math.max(atMs, nowMs), order: order++, happen };
-      planned.push(event);
+      queue.push(event);
       pending++;
-      return { cancel: () => void take(event) };
+      return { cancel: () => void takeCallback(event) };
     },
     next(untilMs = Number.POSITIVE_INFINITY) {
-      for (let event = planned.peek(); event && event.atMs <= untilMs; event = planned.peek()) {
-        planned.pop();
-        const happen = take(event);
+      for (let event = queue.peek(); event && event.atMs <= untilMs; event = queue.peek()) {
+        queue.pop();
+        const happen = takeCallback(event);
         if (!happen) continue;
         nowMs = Math.max(nowMs, event.atMs);
         events++;

@@ -1,11 +1,11 @@
 import { groupBy } from "../core/commands/slots.ts";
 import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import type { Clock } from "../core/index.ts";
-import { countBytes, releases, withdrawals } from "./transport/requests.ts";
+import { countBytes, releaseCalls, withdrawCalls } from "./transport/requests.ts";
 import type { Call } from "./transport/transport.ts";
 
 /** An attempt that may have a lease, a queue entry, or an in-flight request at the service. */
-export interface Open {
+export interface OpenAttempt {
   readonly name: string;
   readonly claim: Claim;
   /** The acquire request. Undefined if another process acquired the lease. */
@@ -22,14 +22,14 @@ export interface QueuePosition {
 }
 
 export interface AttemptListener {
-  onPlace?(place: QueuePosition): void;
+  onPlace?(position: QueuePosition): void;
   /** Called when retrying a request that has failed more than once. */
-  onUnanswered?(): void;
+  onNoResponse?(): void;
   /** Called when an extend request is sent. `extended` rejects if it fails. */
   onExtending?(extended: Promise<unknown>): void;
 }
 
-interface Entry extends Open {
+interface Entry extends OpenAttempt {
   fence?: number | undefined;
   readonly since: number;
   /** When the lease expires, on the monotonic clock. */
@@ -44,7 +44,7 @@ interface Entry extends Open {
  * Called with the attempt before each request that may create a lease or queue entry. Called with `undefined` once the
  * attempt has no lease or queue entry.
  */
-export type OpenListener = (key: string, open: Open | undefined) => void;
+export type OpenAttemptListener = (key: string, open: OpenAttempt | undefined) => void;
 
 const MAX_RELEASED = 10_000;
 
@@ -53,13 +53,13 @@ const entryKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owne
 export type Attempts = ReturnType<typeof createAttempts>;
 
 /** Tracks open attempts locally, because there's no time to query the service when the page unloads. */
-export function createAttempts(clock: Clock, listener?: OpenListener) {
+export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
   const entries = new Map<string, Entry>();
-  const watchers = new Map<string, AttemptListener>();
-  const released = new Set<string>();
+  const attemptListeners = new Map<string, AttemptListener>();
+  const releasedKeys = new Set<string>();
   let sweepAtSize = 100;
 
-  function sweep(): void {
+  function removeExpired(): void {
     if (entries.size < sweepAtSize) return;
     const now = clock.now();
     for (const [key, { endsAt }] of entries) if (endsAt < now) remove(key);
@@ -74,15 +74,15 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     listener?.(key, isHandedOver ? undefined : { name, claim, asked, fence });
   }
 
-  const all = (): Open[] => [...entries.values()].filter(({ isHandedOver }) => !isHandedOver);
+  const all = (): OpenAttempt[] => [...entries.values()].filter(({ isHandedOver }) => !isHandedOver);
 
   return {
     /** Call this before each request. Returns the time since the attempt's first request. */
     asked(target: Target, claim: Claim, terms: AttemptTerms): number {
       const key = entryKey(target.name, claim);
-      const known = entries.get(key);
-      if (known) return clock.now() - known.since;
-      sweep();
+      const existing = entries.get(key);
+      if (existing) return clock.now() - existing.since;
+      removeExpired();
       const entry: Entry = {
         name: target.name,
         claim,
@@ -96,13 +96,13 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     },
     granted(name: string, claim: Claim, fence: number, remainingMs: number): void {
       const key = entryKey(name, claim);
-      const before = entries.get(key);
+      const previous = entries.get(key);
       const now = clock.now();
-      const entry: Entry = { since: now, ...before, name, claim, fence, endsAt: now + remainingMs };
+      const entry: Entry = { since: now, ...previous, name, claim, fence, endsAt: now + remainingMs };
       // The service confirmed this grant, so it already knows the wait time.
       entry.unreportedWait = undefined;
       entries.set(key, entry);
-      if (before?.fence !== fence) notify(key, entry);
+      if (previous?.fence !== fence) notify(key, entry);
     },
     handedOver(name: string, claim: Claim): void {
       const key = entryKey(name, claim);
@@ -111,13 +111,14 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       entry.isHandedOver = true;
       notify(key, entry);
     },
-    queued: ({ attempt }: Claim, place: QueuePosition): void => watchers.get(attempt)?.onPlace?.(place),
-    unanswered: ({ attempt }: Claim): void => watchers.get(attempt)?.onUnanswered?.(),
+    queued: ({ attempt }: Claim, position: QueuePosition): void =>
+      attemptListeners.get(attempt)?.onPlace?.(position),
+    reportNoResponse: ({ attempt }: Claim): void => attemptListeners.get(attempt)?.onNoResponse?.(),
     extending: ({ attempt }: Claim, extended: Promise<unknown>): void =>
-      watchers.get(attempt)?.onExtending?.(extended),
+      attemptListeners.get(attempt)?.onExtending?.(extended),
     watchAttempt(attempt: string, listener: AttemptListener): () => void {
-      watchers.set(attempt, listener);
-      return () => watchers.delete(attempt);
+      attemptListeners.set(attempt, listener);
+      return () => attemptListeners.delete(attempt);
     },
     /** Returns false if no open attempt has this nonce. */
     grantedByWakeUp(nonce: string, fence: number): boolean {
@@ -151,46 +152,47 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
     all,
     hasOpen: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
     /** Whether the page has released this attempt. If so, the attempt must not send more requests. */
-    isReleased: (claim: Claim): boolean => released.has(entryKey("", claim)),
-    /** Drops all attempts except `spared` so the page can release them. Waiters find out on their next request. */
-    abandon(spared: readonly Claim[] = []): Open[] {
-      const sparedKeys = new Set(spared.map((claim) => entryKey("", claim)));
-      const open = all().filter(({ claim }) => !sparedKeys.has(entryKey("", claim)));
+    isReleased: (claim: Claim): boolean => releasedKeys.has(entryKey("", claim)),
+    /** Drops all attempts except `keptClaims` so the page can release them. Waiters find out on their next request. */
+    abandon(keptClaims: readonly Claim[] = []): OpenAttempt[] {
+      const keptKeys = new Set(keptClaims.map((claim) => entryKey("", claim)));
+      const open = all().filter(({ claim }) => !keptKeys.has(entryKey("", claim)));
       for (const { name, claim } of open) {
-        released.add(entryKey("", claim));
+        releasedKeys.add(entryKey("", claim));
         remove(entryKey(name, claim));
       }
       // The oldest entries can be evicted, because those attempts have certainly noticed their release by now.
-      for (const key of released) if (released.size > MAX_RELEASED) released.delete(key);
+      for (const key of releasedKeys) if (releasedKeys.size > MAX_RELEASED) releasedKeys.delete(key);
       return open;
     },
   };
 }
 
 /** Browsers limit a closing page's requests to 64 KiB including headers (Fetch standard). */
-const BEACON_BYTES = 60_000;
+const MAX_BEACON_BYTES = 60_000;
 
-export function releaseCalls(open: readonly Open[]): Call[] {
+export function cleanupCalls(open: readonly OpenAttempt[]): Call[] {
   const heldFirst = [...open].sort((a, b) => Number(!a.fence) - Number(!b.fence));
-  const groupKey = (one: Open) => (one.fence ? entryKey("", one.claim) : one.asked?.terms);
+  const groupKey = (attempt: OpenAttempt) =>
+    attempt.fence ? entryKey("", attempt.claim) : attempt.asked?.terms;
   return groupBy(heldFirst, groupKey).flatMap((group) => {
     const [{ fence, claim, asked }] = group;
     if (fence)
-      return releases(
+      return releaseCalls(
         group.map(({ name, fence = 0 }) => ({ name, fence })),
         claim,
       );
-    const targets = group.flatMap((one) => one.asked?.target ?? []);
-    return asked ? withdrawals(targets, claim, asked.terms) : [];
+    const targets = group.flatMap((attempt) => attempt.asked?.target ?? []);
+    return asked ? withdrawCalls(targets, claim, asked.terms) : [];
   });
 }
 
-export function callsThatFit(calls: readonly Call[]): Call[] {
-  let room = BEACON_BYTES;
+export function limitToBeaconSize(calls: readonly Call[]): Call[] {
+  let remainingBytes = MAX_BEACON_BYTES;
   return calls.filter(({ body = {} }) => {
     const bytes = countBytes(body);
-    if (bytes > room) return false;
-    room -= bytes;
+    if (bytes > remainingBytes) return false;
+    remainingBytes -= bytes;
     return true;
   });
 }

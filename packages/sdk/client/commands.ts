@@ -2,24 +2,24 @@ import { combineSignals } from "../core/abort.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
 import { withFirstOnSend } from "../core/commands/slots.ts";
 import type { Claim } from "../core/commands/target.ts";
-import { withLock } from "../core/errors.ts";
+import { withLockNames } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
 import type { ManagerCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import type { Attempts } from "./attempts.ts";
-import { extendAtAnyService, listAtAnyService } from "./legacy.ts";
-import type { Absence } from "./page/pagehide-pause.ts";
-import type { StandIn } from "./page/worker-renewal.ts";
+import { extendWithFallback, listWithFallback } from "./legacy.ts";
+import type { PagehidePause } from "./page/pagehide-pause.ts";
+import type { WorkerRenewal } from "./page/worker-renewal.ts";
 import {
   acquireAllBody,
   acquireBody,
   extensions,
-  fits,
+  fitsInRequest,
   lockPath,
   pagePath,
-  releases,
-  withdrawals,
+  releaseCalls,
+  withdrawCalls,
 } from "./transport/requests.ts";
 import {
   readAcquire,
@@ -29,7 +29,7 @@ import {
   readCount,
   readHash,
   readInspection,
-  readNothing,
+  readNoContent,
   readOutcome,
   readPage,
   readRemaining,
@@ -37,40 +37,44 @@ import {
 import type { Call, ServiceResponse, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];
-type Verb = Extract<LockEvent, { type: "retried" }>["during"];
+type Operation = Extract<LockEvent, { type: "retried" }>["during"];
 
 /** The client's current session. Each time the client releases everything, a new session starts. */
 export interface Session {
   /** Aborts when the page releases its waiting attempts. Each session has its own signal. */
   readonly signal: AbortSignal;
   /** Blocks acquire requests after the user leaves the page. */
-  readonly absence: Absence;
+  readonly pagehidePause: PagehidePause;
   /** @throws HoldfastError `invalid-argument` if the client is closed. */
   check(): void;
 }
 
-export function httpCommands(
+export function createHttpCommands(
   transport: Transport,
   attempts: Attempts,
   session: Session,
-  standIn: StandIn | undefined,
+  workerRenewal: WorkerRenewal | undefined,
 ): (emit: EventListener | undefined) => LockCommands & Pick<ManagerCommands, "onRenewal"> {
   return (emit) => {
-    const withRetryEvents = (during: Verb, names: readonly string[], options: RunOptions): RunOptions => {
+    const withRetryEvents = (
+      during: Operation,
+      names: readonly string[],
+      options: RunOptions,
+    ): RunOptions => {
       const onRetry: RunOptions["onRetry"] =
         emit && ((info) => emit({ type: "retried", names, during, ...info }));
       return { ...options, onRetry };
     };
 
     const send = <T>(
-      during: Verb,
+      during: Operation,
       names: readonly string[],
       options: RunOptions,
       call: Call,
-      read: (answer: ServiceResponse) => T | undefined,
+      read: (response: ServiceResponse) => T | undefined,
     ) =>
       transport.call(call, withRetryEvents(during, names, options), read).catch((error) => {
-        throw withLock(error, names, options);
+        throw withLockNames(error, names, options);
       });
 
     /**
@@ -80,55 +84,55 @@ export function httpCommands(
     async function sendAcquire<Reply extends { readonly status: string }>(
       names: readonly string[],
       claim: Claim,
-      waits: boolean,
+      willWait: boolean,
       options: RunOptions,
       request: (options: RunOptions) => Promise<Reply>,
     ): Promise<Reply | { readonly status: "ended" }> {
-      while (session.absence.isOn) await session.absence.wait(options, waits);
-      const { signal: pageEnd } = session;
+      while (session.pagehidePause.isActive) await session.pagehidePause.wait(options, willWait);
+      const { signal: sessionSignal } = session;
       session.check();
       if (attempts.isReleased(claim)) return { status: "ended" };
-      let sent = 0;
-      const both = combineSignals(options.signal, pageEnd);
+      let sendCount = 0;
+      const combined = combineSignals(options.signal, sessionSignal);
       try {
         const { onRetry } = withRetryEvents("acquire", names, options);
         const reply = await request({
           ...options,
-          signal: both.signal,
+          signal: combined.signal,
           onRetry(info) {
-            if (info.attempt > 1) attempts.unanswered(claim);
+            if (info.attempt > 1) attempts.reportNoResponse(claim);
             onRetry?.(info);
           },
           onSend() {
-            sent++;
+            sendCount++;
             options.onSend?.();
           },
         });
-        if (pageEnd.aborted) return { status: "ended" };
+        if (sessionSignal.aborted) return { status: "ended" };
         const { status } = reply;
         // `held` or `full` proves that the attempt holds nothing, but only if the request was sent just once. If it was
         // retried, an earlier copy may still reach the service and acquire the lock.
-        const isRefused = (status === "held" || status === "full") && sent <= 1;
-        if (isRefused || status === "ended" || status === "apart") forget(names, claim);
+        const isRejected = (status === "held" || status === "full") && sendCount <= 1;
+        if (isRejected || status === "ended" || status === "apart") forgetAttempts(names, claim);
         return reply;
       } catch (error) {
-        if (pageEnd.aborted) {
+        if (sessionSignal.aborted) {
           options.signal?.throwIfAborted();
           return { status: "ended" };
         }
-        const isUnknown = !(error instanceof HoldfastError) || error.code === "unavailable";
-        if (sent === 0 || (sent === 1 && !isUnknown)) forget(names, claim);
+        const isOutcomeUnknown = !(error instanceof HoldfastError) || error.code === "unavailable";
+        if (sendCount === 0 || (sendCount === 1 && !isOutcomeUnknown)) forgetAttempts(names, claim);
         throw error;
       } finally {
-        both.stop();
+        combined.stop();
       }
     }
 
-    const forget = (names: readonly string[], claim: Claim) => {
+    const forgetAttempts = (names: readonly string[], claim: Claim) => {
       for (const name of names) attempts.ended(name, claim);
     };
 
-    function noteGrant(
+    function recordGrant(
       name: string,
       claim: Claim,
       { owner, remainingMs }: { readonly owner: string; readonly remainingMs: number },
@@ -141,27 +145,27 @@ export function httpCommands(
 
     return {
       slotOf: () => 0,
-      onRenewal: standIn?.cover,
+      onRenewal: workerRenewal?.track,
       async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
         const { name } = target;
         const path = lockPath(name, "acquire");
-        const waits = acquireMode === "wait" || acquireMode === "barge";
+        const willWait = acquireMode === "wait" || acquireMode === "barge";
         let hash: string | undefined;
-        const reply = await sendAcquire([name], claim, waits, options, (options) => {
+        const reply = await sendAcquire([name], claim, willWait, options, (options) => {
           const waitedMs = Math.round(attempts.asked(target, claim, terms));
           const body = {
-            ...acquireBody(target, claim, terms, waits ? waitedMs : undefined),
+            ...acquireBody(target, claim, terms, willWait ? waitedMs : undefined),
             ...(acquireMode.startsWith("barge") && { fair: false }),
             ...(acquireMode === "barge-steal" && { steal: true }),
             ...(maxWaiters > 0 && { maxWaiters }),
           };
-          return transport.call({ path, body, name }, options, (answer) => {
-            hash = readHash(answer);
-            return readAcquire(answer);
+          return transport.call({ path, body, name }, options, (response) => {
+            hash = readHash(response);
+            return readAcquire(response);
           });
         });
         if (reply.status === "granted") {
-          noteGrant(name, claim, reply, reply.fence);
+          recordGrant(name, claim, reply, reply.fence);
           // Discard any wait time that a wake-up recorded while this request was in flight. The request has already
           // reported the wait to the service.
           attempts.unreportedWait(name, claim);
@@ -172,34 +176,41 @@ export function httpCommands(
       },
       async acquireAll(names, claim, terms, options) {
         const body = acquireAllBody(names, claim, terms);
-        if (!fits(body)) return { status: "apart" };
+        if (!fitsInRequest(body)) return { status: "apart" };
         const reply = await sendAcquire(names, claim, false, options, (options) => {
           for (const name of names)
             attempts.asked({ name, kind: "mutex", capacity: 1, weight: 1, mode: "exclusive" }, claim, terms);
           const call = { path: "v1/leases/acquire", body, name: names[0] };
-          return transport.call(call, options, (answer) => readAcquireAll(answer, names.length));
+          return transport.call(call, options, (response) => readAcquireAll(response, names.length));
         });
         if (reply.status === "granted")
-          for (const [i, name] of names.entries()) noteGrant(name, claim, reply, reply.fences[i] ?? 0);
+          for (const [i, name] of names.entries()) recordGrant(name, claim, reply, reply.fences[i] ?? 0);
         return reply;
       },
       async extend(leases, options) {
         const rows = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
           const waitedMs = attempts.unreportedWait(name, { attempt, owner });
-          const optional = { ...(minFence && { minFence }), ...(waitedMs !== undefined && { waitedMs }) };
-          return { name, owner, attemptId: attempt, ttlMs, ...optional };
+          const optionalFields = {
+            ...(minFence && { minFence }),
+            ...(waitedMs !== undefined && { waitedMs }),
+          };
+          return { name, owner, attemptId: attempt, ttlMs, ...optionalFields };
         });
         const names = leases.map(({ name }) => name);
-        const extend = async (parts: ReturnType<typeof extensions>) => {
-          const run = withRetryEvents("extend", names, parts.length > 1 ? withFirstOnSend(options) : options);
-          const answers = parts.map(({ call, count }) =>
-            transport.call(call, run, (answer) => readRemaining(answer, count)),
+        const extend = async (batches: ReturnType<typeof extensions>) => {
+          const runOptions = withRetryEvents(
+            "extend",
+            names,
+            batches.length > 1 ? withFirstOnSend(options) : options,
+          );
+          const responses = batches.map(({ call, count }) =>
+            transport.call(call, runOptions, (response) => readRemaining(response, count)),
           );
           // A dialog may have blocked the page and delayed this response, while the stand-in worker kept renewing the
           // lease. Process the worker's renewals first, or the lease would look expired.
-          return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
+          return (await Promise.all(responses).finally(workerRenewal?.flush)).flat();
         };
-        const extended = extendAtAnyService(rows, (sent) => extend(extensions(sent)));
+        const extended = extendWithFallback(rows, (rowsToSend) => extend(extensions(rowsToSend)));
         for (const lease of leases) attempts.extending(lease, extended);
         const remaining = await extended;
         for (const [i, { name, attempt, owner }] of leases.entries())
@@ -210,18 +221,18 @@ export function httpCommands(
         const [first] = leases;
         const waitedMs = first && attempts.unreportedWait(first.name, claim);
         const names = leases.map(({ name }) => name);
-        const calls = releases(leases, claim, waitedMs);
+        const calls = releaseCalls(leases, claim, waitedMs);
         const released = await Promise.all(
           calls.map((call) => send("release", names, options, call, readOutcome)),
         );
-        forget(names, claim);
-        return released.every((one) => one);
+        forgetAttempts(names, claim);
+        return released.every((wasReleased) => wasReleased);
       },
       async takeBack(targets, claim, terms, options) {
         const names = targets.map(({ name }) => name);
-        const calls = withdrawals(targets, claim, terms);
-        await Promise.all(calls.map((call) => send("release", names, options, call, readNothing)));
-        forget(names, claim);
+        const calls = withdrawCalls(targets, claim, terms);
+        await Promise.all(calls.map((call) => send("release", names, options, call, readNoContent)));
+        forgetAttempts(names, claim);
       },
       async convert(name, claim, fence, mode, _weight, options) {
         const body = {
@@ -240,25 +251,27 @@ export function httpCommands(
       async resize({ name, capacity }, attempt, options) {
         const body = { permits: capacity, attemptId: attempt };
         const call = { path: lockPath(name, "resize"), body, name };
-        await send("extend", [name], options, call, readNothing);
+        await send("extend", [name], options, call, readNoContent);
       },
-      inspect: async (name, _most, options) =>
+      inspect: async (name, _limit, options) =>
         send("inspect", [name], options, { method: "GET", path: lockPath(name), name }, readInspection),
-      async forceRelease(name, attempt, options, only = "") {
-        const one = /^\d{1,16}$/.test(only) ? { fence: Number(only) } : only !== "" && { holder: only };
-        const body = { attemptId: attempt, ...one };
+      async forceRelease(name, attempt, options, holderId = "") {
+        const holderFilter = /^\d{1,16}$/.test(holderId)
+          ? { fence: Number(holderId) }
+          : holderId !== "" && { holder: holderId };
+        const body = { attemptId: attempt, ...holderFilter };
         const call = { method: "DELETE", path: lockPath(name), body, name } as const;
         return send("release", [name], options, call, readBroken);
       },
       async latch(name, { count, keepMs, attempt, n }, options) {
         const body = { count, keepMs, n, ...(attempt !== "" && { attemptId: attempt }) };
         const path = lockPath(name, "count-down").replace("v1/locks/", "v1/latches/");
-        return send("latch", [name], options, { path, body, name }, (answer) => readCount(answer, count));
+        return send("latch", [name], options, { path, body, name }, (response) => readCount(response, count));
       },
       async list(query, options) {
         const path = pagePath("v1/locks", { ...query, limit: Math.min(query.limit, 100) });
         const get = (path: string) => send("inspect", [], options, { method: "GET", path }, readPage);
-        return listAtAnyService(path, get);
+        return listWithFallback(path, get);
       },
     };
   };

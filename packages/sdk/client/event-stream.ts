@@ -3,49 +3,49 @@ import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
 import type { Session } from "./commands.ts";
-import { inSlot } from "./page/stream-slots.ts";
+import { withStreamSlot } from "./page/stream-slots.ts";
 import type { Call, Transport } from "./transport/transport.ts";
 
 /** The service sends keep-alive comments more often than this, so longer silence means the stream is dead. */
-const SILENCE_MS = 40_000;
+const IDLE_TIMEOUT_MS = 40_000;
 
 export type OnEvent = (type: string, data: string) => void;
 
 /** Resolves when the stream ends or fails to open. Never rejects. */
 export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
-export function streamsOver(
+export function createStreamReader(
   transport: Transport,
   session: Session,
   clock: Clock,
   timeoutMs: number,
 ): ReadStream {
   return async (call, onEvent, signal) => {
-    const stopped = new AbortController();
-    const stop = () => stopped.abort();
-    const ended = combineSignals(signal, session.signal, stopped.signal);
+    const stopController = new AbortController();
+    const stop = () => stopController.abort();
+    const combined = combineSignals(signal, session.signal, stopController.signal);
     let timer: unknown;
     const onBytes = () => {
       clock.clearTimeout(timer);
-      timer = backgroundTimer(clock, stop, SILENCE_MS);
+      timer = backgroundTimer(clock, stop, IDLE_TIMEOUT_MS);
     };
     const read = async () => {
       // Behind a buffering proxy, no data ever arrives. Wait only `timeoutMs` for the first bytes, so the caller can
       // fall back to polling early.
       timer = backgroundTimer(clock, stop, timeoutMs);
-      const { ok, body } = await transport.open(call, ended.signal);
-      if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);
+      const { ok, body } = await transport.open(call, combined.signal);
+      if (ok && body) await readEvents(body, onEvent, onBytes, combined.signal);
       else await body?.cancel();
     };
     // Ignore errors. Without a stream, waiters and watchers poll, and those requests surface any error.
-    await inSlot(transport.url, read, stop).catch(() => {});
+    await withStreamSlot(transport.url, read, stop).catch(() => {});
     clock.clearTimeout(timer);
-    ended.stop();
+    combined.stop();
   };
 }
 
 /** Maximum length of a partial line, far longer than any event. */
-const MAX_REST = 262_144;
+const MAX_LINE_LENGTH = 262_144;
 
 /** Reads Server-Sent Events (HTML standard §9.2.6). `onBytes` is called for all data, comments included. */
 function readEvents(
@@ -68,5 +68,5 @@ function readEvents(
       data = [];
     }
   };
-  return readLines(body, MAX_REST, onLines, signal);
+  return readLines(body, MAX_LINE_LENGTH, onLines, signal);
 }

@@ -1,6 +1,6 @@
 import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
-import type { AttemptListener, Open } from "./attempts.ts";
+import type { AttemptListener, OpenAttempt } from "./attempts.ts";
 import type { SharedStream } from "./shared-stream.ts";
 import type { Transport } from "./transport/transport.ts";
 
@@ -13,7 +13,7 @@ import type { Transport } from "./transport/transport.ts";
 export type WatchedWorker = (page: {
   readonly persisted: boolean;
   readonly isLeft: boolean;
-}) => readonly Open[];
+}) => readonly OpenAttempt[];
 
 export interface ClientInternals {
   readonly transport: Transport;
@@ -24,7 +24,7 @@ export interface ClientInternals {
   /** Calls `listener` when the client is closed, after its leases were marked as lost. */
   onClose(listener: () => void): void;
   readonly workers: Set<WatchedWorker>;
-  send(open: readonly Open[]): Promise<void>;
+  send(open: readonly OpenAttempt[]): Promise<void>;
   /** Prefetches the token, because there's no time when the page unloads. */
   prepare(): void;
   /** Resolves to true on success. */

@@ -52,6 +52,6 @@ export async function isHeldBy(client: Client, name: string, expected: ExpectedH
     throw invalid(
       "isHeldBy: the service has multiple issuers, so set issuer to the iss claim of the user's token.",
     );
-  const holder = holders.find((one) => one.fence === fence && one.mode === "exclusive");
+  const holder = holders.find((candidate) => candidate.fence === fence && candidate.mode === "exclusive");
   return holder?.user === user && (issuer === undefined || holder.issuer === issuer);
 }

@@ -1,6 +1,6 @@
 import { invalid } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
-import { outermost } from "../core/lease/nested.ts";
+import { getOutermostLease } from "../core/lease/nested.ts";
 import { releaseLater } from "../core/lease/release.ts";
 import { MAX_WAIT_MS } from "../core/limits.ts";
 import { checkKnown } from "../core/validate.ts";
@@ -24,14 +24,14 @@ export function keepInPage(lease: Lease, options: IdleOptions = {}): void {
   const { idleMs, onIdle } = checkKnown(options, ["idleMs", "onIdle"], "keepInPage option");
   checkIdleOptions(options);
   if (typeof lease?.extend !== "function") throw invalid("keepInPage needs a lease returned by acquire.");
-  const { keeper, leaseState: state } = outermost(lease);
+  const { keeper, leaseState: state } = getOutermostLease(lease);
   if (state.hasEnded) return;
-  const isRenewed = state.maxHold !== undefined;
-  if (!isRenewed) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseLater(keeper, state));
+  const isRenewing = state.maxHold !== undefined;
+  if (!isRenewing) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseLater(keeper, state));
   if (idleMs === undefined) return;
   const stop = whenIdle(keeper.clock, idleMs, {
     save: () => onIdle?.(lease),
-    letGo() {
+    release() {
       // A plain release wouldn't abort the signal, so the page would keep editing.
       state.lose("taken");
       void releaseLater(keeper, state);

@@ -2,7 +2,7 @@
 
 import { hasCode } from "../core/errors.ts";
 
-export function extendAtAnyService<Row extends { readonly minFence?: number }>(
+export function extendWithFallback<Row extends { readonly minFence?: number }>(
   rows: readonly Row[],
   extend: (rows: readonly Omit<Row, "minFence">[]) => Promise<number[]>,
 ): Promise<number[]> {
@@ -13,7 +13,7 @@ export function extendAtAnyService<Row extends { readonly minFence?: number }>(
 }
 
 /** If an older service rejects `details`, retries without it, and the locks are then inspected individually. */
-export function listAtAnyService<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
+export function listWithFallback<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
   return get(`${path}&details=true`).catch((error) => {
     if (hasCode(error, "invalid-argument")) return get(path);
     throw error;

@@ -142,7 +142,7 @@ it.each(["open", "closed meanwhile"])(
     const askedForB = () => sent.find(({ path }) => path === "/v1/locks/b/acquire");
     expect(askedForB()).toBeUndefined();
     page.dispatchEvent(new Event("pageshow"));
-    // Shorter than the `Absence` timeout.
+    // Shorter than the `PagehidePause` timeout.
     const asked = await vi.waitUntil(askedForB, { timeout: 1000 });
     asked.answer(lease(ownerOf(asked), 2));
     expect((await trying)?.fence).toBe(2);

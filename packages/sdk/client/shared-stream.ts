@@ -2,7 +2,7 @@ import { onAbort } from "../core/abort.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
 import type { OnEvent, ReadStream } from "./event-stream.ts";
 
-interface Use {
+interface Consumer {
   readonly onEvent: OnEvent;
   readonly onEnd: () => void;
 }
@@ -13,9 +13,9 @@ interface Use {
  */
 export class SharedStream {
   readonly #read: ReadStream;
-  #waiters: (Use & { readonly channel: string }) | undefined;
-  #watchers: (Use & { readonly names: readonly string[] }) | undefined;
-  #current: AbortController | undefined;
+  #wakeUpConsumer: (Consumer & { readonly channel: string }) | undefined;
+  #watchConsumer: (Consumer & { readonly names: readonly string[] }) | undefined;
+  #controller: AbortController | undefined;
   /** Resolves once the latest stream has ended and freed its slot. */
   #ended: Promise<void> = Promise.resolve();
 
@@ -36,68 +36,68 @@ export class SharedStream {
     };
     // The shared stream carries only one `wake:` channel, so open a separate stream for any other channel. Latches have
     // their own channels, and so do the waiters in each Worker request.
-    if (this.#waiters || !channel.startsWith("wake:"))
+    if (this.#wakeUpConsumer || !channel.startsWith("wake:"))
       return this.#read({ path: "v1/wake-ups", body: { channel } }, onEvent, signal);
-    return this.#use(signal, (onEnd) => {
-      this.#waiters = onEnd && { channel, onEvent, onEnd };
+    return this.#addConsumer(signal, (onEnd) => {
+      this.#wakeUpConsumer = onEnd && { channel, onEvent, onEnd };
     });
   }
 
   /** Passes `POST /v1/watch` events to `onEvent` until the stream ends. Only one `watch` can be active at a time. */
   watch(names: readonly string[], onEvent: OnEvent, signal: AbortSignal): Promise<void> {
-    return this.#use(signal, (onEnd) => {
-      this.#watchers = onEnd && { names, onEvent, onEnd };
+    return this.#addConsumer(signal, (onEnd) => {
+      this.#watchConsumer = onEnd && { names, onEvent, onEnd };
     });
   }
 
   /** @param register - Adds the consumer, or removes it when called without an argument. */
-  #use(signal: AbortSignal, register: (onEnd?: () => void) => void): Promise<void> {
+  #addConsumer(signal: AbortSignal, register: (onEnd?: () => void) => void): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve();
       const onEnd = () => {
-        unlisten();
+        unsubscribe();
         register();
-        if (!this.#waiters && !this.#watchers) this.#stop();
+        if (!this.#wakeUpConsumer && !this.#watchConsumer) this.#stop();
         resolve();
       };
-      const unlisten = onAbort(signal, onEnd);
+      const unsubscribe = onAbort(signal, onEnd);
       register(onEnd);
-      this.#replace();
+      this.#reopen();
     });
   }
 
   #stop(): void {
-    this.#current?.abort();
-    this.#current = undefined;
+    this.#controller?.abort();
+    this.#controller = undefined;
   }
 
-  #replace(): void {
-    const previous = this.#current && this.#ended;
+  #reopen(): void {
+    const previous = this.#controller && this.#ended;
     this.#stop();
-    this.#current = new AbortController();
-    this.#ended = this.#run(this.#current.signal, previous);
+    this.#controller = new AbortController();
+    this.#ended = this.#run(this.#controller.signal, previous);
   }
 
   async #run(signal: AbortSignal, previous: Promise<void> | undefined): Promise<void> {
     if (previous) await previous;
     if (signal.aborted) return;
-    const { channel } = this.#waiters ?? {};
-    const { names } = this.#watchers ?? {};
+    const { channel } = this.#wakeUpConsumer ?? {};
+    const { names } = this.#watchConsumer ?? {};
     let wasOpen = false;
     const onEvent: OnEvent = (type, data) => {
       if (signal.aborted) return;
       wasOpen ||= type === "open";
       // The stream opened without our channel, so the service doesn't support wake-ups (as with a quorum).
-      if (names && type === "open" && data !== channel) this.#waiters?.onEnd();
-      this.#waiters?.onEvent(type, data);
-      this.#watchers?.onEvent(type, data);
+      if (names && type === "open" && data !== channel) this.#wakeUpConsumer?.onEnd();
+      this.#wakeUpConsumer?.onEvent(type, data);
+      this.#watchConsumer?.onEvent(type, data);
     };
     await this.#read({ path: names ? "v1/watch" : "v1/wake-ups", body: { names, channel } }, onEvent, signal);
     if (signal.aborted) return;
-    this.#watchers?.onEnd();
+    this.#watchConsumer?.onEnd();
     // If the watch stream never opened, reconnect for wake-ups only. The service may offer them even though it rejected
     // the watch.
-    if (names && !wasOpen && this.#waiters) this.#replace();
-    else this.#waiters?.onEnd();
+    if (names && !wasOpen && this.#wakeUpConsumer) this.#reopen();
+    else this.#wakeUpConsumer?.onEnd();
   }
 }

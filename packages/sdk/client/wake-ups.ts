@@ -1,17 +1,21 @@
 import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
-import { subscribeBy } from "../core/store/subscribe.ts";
+import { createSubscribe } from "../core/store/subscribe.ts";
 import type { Attempts } from "./attempts.ts";
 import type { SharedStream } from "./shared-stream.ts";
 
-export function subscribeOver(
+export function createWakeUpSubscriber(
   stream: SharedStream,
   attempts: Attempts,
   clock: Clock,
   timeoutMs: number,
 ): Subscribe {
-  return subscribeBy(clock, timeoutMs, (channel, { ready, heard }, signal) =>
-    stream.listen(channel, { ready, heard: (message) => heard(unlessReleased(attempts, message)) }, signal),
+  return createSubscribe(clock, timeoutMs, (channel, { ready, heard }, signal) =>
+    stream.listen(
+      channel,
+      { ready, heard: (message) => heard(filterReleasedGrant(attempts, message)) },
+      signal,
+    ),
   );
 }
 
@@ -19,7 +23,7 @@ export function subscribeOver(
  * Passes a wake-up message through, unless it grants a lease to an attempt that the page already released. In that
  * case, returns the "ask" message, which means poll again.
  */
-function unlessReleased(attempts: Attempts, message: string): string {
+function filterReleasedGrant(attempts: Attempts, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
   return type !== "granted" || attempts.grantedByWakeUp(nonce, Number(fence)) ? message : "ask";
 }

@@ -1,34 +1,34 @@
 import { invalid } from "../core/errors.ts";
 import type { Clock } from "../core/index.ts";
-import type { Open, OpenListener } from "./attempts.ts";
+import type { OpenAttempt, OpenAttemptListener } from "./attempts.ts";
 import type { Client } from "./client.ts";
 import { clientInternals, type WatchedWorker } from "./internals.ts";
-import type { Absence } from "./page/pagehide-pause.ts";
+import type { PagehidePause } from "./page/pagehide-pause.ts";
 
-type FromWorker =
+type MessageFromWorker =
   /** The worker holds this Web Lock for as long as it runs. */
   | { readonly watch: string }
   /** If `open` is set, the attempt has (or may soon have) a lease or queue entry. Otherwise, it has neither. */
-  | { readonly key: string; readonly open: Open | undefined }
+  | { readonly key: string; readonly open: OpenAttempt | undefined }
   /** The client was closed and has released everything. */
   | { readonly end: true };
 
-interface ToWorker {
+interface MessageToWorker {
   /** The page received `pagehide`, so release everything. */
   readonly lost?: true;
   /** True until another message reports that the page is back. */
   readonly isLeft?: boolean;
 }
 
-function checkWebLocks(what: string): void {
+function checkWebLocks(feature: string): void {
   if (typeof navigator !== "object" || !navigator.locks)
-    throw invalid(`${what} needs navigator.locks, which is only available in secure contexts (HTTPS).`);
+    throw invalid(`${feature} needs navigator.locks, which is only available in secure contexts (HTTPS).`);
 }
 
 interface Reporter {
   /** Resolves once the page can detect worker termination. Requests must wait for this. */
   readonly ready: Promise<void>;
-  readonly report: OpenListener;
+  readonly report: OpenAttemptListener;
   end(): void;
 }
 
@@ -36,18 +36,23 @@ interface Reporter {
  * Runs in the worker and reports its attempts to the page before each request. Also holds a Web Lock so the page can
  * detect when the worker terminates. Termination fires no event, but the browser always releases that Web Lock.
  */
-export function reportTo(port: MessagePort, clock: Clock, absence: Absence, onLost: () => void): Reporter {
+export function createPageReporter(
+  port: MessagePort,
+  clock: Clock,
+  pagehidePause: PagehidePause,
+  onLost: () => void,
+): Reporter {
   checkWebLocks("releasePort");
-  const post = (message: FromWorker) => port.postMessage(message);
+  const post = (message: MessageFromWorker) => port.postMessage(message);
   // Use a random name so other same-origin code can't acquire it.
   const name = `holdfast:${[...clock.randomBytes(16)].join(".")}`;
   let end = () => {};
   const ended = new Promise<void>((resolve) => {
     end = resolve;
   });
-  port.onmessage = ({ data }: MessageEvent<ToWorker>) => {
-    if (data?.isLeft) absence.begin();
-    else absence.end();
+  port.onmessage = ({ data }: MessageEvent<MessageToWorker>) => {
+    if (data?.isLeft) pagehidePause.begin();
+    else pagehidePause.end();
     if (data?.lost) onLost();
   };
   const ready = new Promise<void>((resolve, reject) => {
@@ -91,10 +96,10 @@ export function watchWorker(client: Client): MessagePort {
   if (!internals) throw invalid("watchWorker needs a client created by createClient.");
   checkWebLocks("watchWorker");
   const { port1, port2 } = new MessageChannel();
-  const open = new Map<string, Open>();
-  let ended = false;
+  const openAttempts = new Map<string, OpenAttempt>();
+  let hasWorkerEnded = false;
 
-  const post = (message: ToWorker) => port1.postMessage(message);
+  const post = (message: MessageToWorker) => port1.postMessage(message);
   const onShow = () => post({ isLeft: false });
   const worker: WatchedWorker = ({ persisted, isLeft }) => {
     post({ lost: true, isLeft });
@@ -102,23 +107,23 @@ export function watchWorker(client: Client): MessagePort {
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
     // Return the worker's attempts so the page can release them. If the page is only being frozen, return none. The
     // worker may resume along with the page, so the worker itself must invalidate and release its leases.
-    return persisted ? [] : [...open.values()];
+    return persisted ? [] : [...openAttempts.values()];
   };
   /**
    * Entries stay in `open` until the release request finishes, so the page can still release them if it unloads in the
    * meantime.
    */
   const releaseAll = async () => {
-    const entries = [...open];
-    await internals.send(entries.map(([, one]) => one)).catch(() => {});
-    for (const [key, one] of entries) if (open.get(key) === one) open.delete(key);
-    if (open.size === 0) internals.workers.delete(worker);
+    const entries = [...openAttempts];
+    await internals.send(entries.map(([, attempt]) => attempt)).catch(() => {});
+    for (const [key, attempt] of entries) if (openAttempts.get(key) === attempt) openAttempts.delete(key);
+    if (openAttempts.size === 0) internals.workers.delete(worker);
   };
-  port1.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+  port1.onmessage = ({ data }: MessageEvent<MessageFromWorker>) => {
     internals.prepare();
     if ("watch" in data)
       void navigator.locks.request(data.watch, () => {
-        ended = true;
+        hasWorkerEnded = true;
         void releaseAll();
       });
     if ("end" in data) {
@@ -126,10 +131,10 @@ export function watchWorker(client: Client): MessagePort {
       port1.close();
     }
     if (!("key" in data)) return;
-    if (data.open) open.set(data.key, data.open);
-    else open.delete(data.key);
+    if (data.open) openAttempts.set(data.key, data.open);
+    else openAttempts.delete(data.key);
     // A report can arrive after the worker has terminated, so release that attempt too.
-    if (ended && data.open) void releaseAll();
+    if (hasWorkerEnded && data.open) void releaseAll();
   };
   internals.workers.add(worker);
   return port2;

@@ -25,7 +25,7 @@ export function checkDelay(name: string, value: unknown): number {
 }
 
 /** Returns how long the original library would keep retrying. Holdfast waits in the queue for that long instead. */
-export function retriesMs(retries: number, delayMs: number): number {
+export function totalRetryMs(retries: number, delayMs: number): number {
   if (retries === Number.POSITIVE_INFINITY) return retries;
   return Math.min(Math.round(retries * delayMs), MAX_TIMER_MS);
 }

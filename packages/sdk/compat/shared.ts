@@ -33,21 +33,21 @@ export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEn
 export function resolveLocks<Locks extends Mutexes>(
   className: string,
   source: LockSource<Locks>,
-  create: (maker: string, options: LocksOptions) => Locks,
+  create: (apiName: string, options: LocksOptions) => Locks,
 ): Locks {
-  const given = Object(source) as Partial<Locks & Store & RestEndpoint & Client>;
-  if (typeof given.acquire === "function" && typeof given.tryAcquire === "function") return source as Locks;
-  if (typeof given.run === "function") return create(className, { store: source as Store });
-  const { baseUrl, headers } = given.client ?? {};
+  const input = Object(source) as Partial<Locks & Store & RestEndpoint & UpstashClientInternals>;
+  if (typeof input.acquire === "function" && typeof input.tryAcquire === "function") return source as Locks;
+  if (typeof input.run === "function") return create(className, { store: source as Store });
+  const { baseUrl, headers } = input.client ?? {};
   const token = /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1];
   // An `@upstash/redis` client created without credentials (during a build, for example) has an empty URL and the
   // literal token "undefined". Treat that token as missing.
-  if (typeof given.pipeline === "function" && baseUrl !== undefined)
+  if (typeof input.pipeline === "function" && baseUrl !== undefined)
     return create(className, {
       store: restStore({ url: baseUrl, token: token === "undefined" ? "" : token }),
     });
-  if ("url" in given || "token" in given)
-    return create(className, { store: restStore({ url: given.url, token: given.token }) });
+  if ("url" in input || "token" in input)
+    return create(className, { store: restStore({ url: input.url, token: input.token }) });
   throw wrongClient(
     `${className} needs a configured @upstash/redis client, { url, token }, a lock client, or a store like ` +
       "upstashStore(client) from holdfast/upstash or ioredisStore(client) from holdfast/redis",
@@ -55,7 +55,7 @@ export function resolveLocks<Locks extends Mutexes>(
   );
 }
 
-interface Client {
+interface UpstashClientInternals {
   readonly pipeline: unknown;
   readonly client: { readonly baseUrl?: string; readonly headers?: Readonly<Record<string, string>> };
 }
@@ -70,21 +70,21 @@ export async function tryThenWait(
   acquire: (waitMs: number) => Promise<Lease>,
   waitMs: number,
 ): Promise<Lease> {
-  let busy: unknown;
+  let busyError: unknown;
   try {
     return await acquire(0);
   } catch (error) {
     if (!hasCode(error, "timeout") || waitMs <= 0) throw error;
-    busy = error;
+    busyError = error;
   }
-  const started = systemClock.now();
+  const startedAt = systemClock.now();
   try {
     return await acquire(waitMs);
   } catch (error) {
     // If `waitMs` runs out during a request, the error can be `unavailable` even though the store is up. So once the
     // wait is over, throw the first try's error instead, which says that the lock is busy, unless the store was
     // found to be down.
-    const cutShort = hasCode(error, "unavailable") && systemClock.now() - started >= waitMs;
-    throw cutShort && !(error instanceof WaitOutageError) ? busy : error;
+    const ranOutOfTime = hasCode(error, "unavailable") && systemClock.now() - startedAt >= waitMs;
+    throw ranOutOfTime && !(error instanceof WaitOutageError) ? busyError : error;
   }
 }

@@ -14,7 +14,7 @@ const sharedListeners = new WeakMap<AbortSignal, SharedListener>();
  */
 export function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {
   if (!signal) return () => {};
-  const shared = sharedListeners.get(signal) ?? listen(signal);
+  const shared = sharedListeners.get(signal) ?? addSharedListener(signal);
   const { callbacks, callAll } = shared;
   // Wrap the callback, because the same function may be registered twice.
   const entry = () => callback();
@@ -33,7 +33,7 @@ export function combineSignals(...signals: readonly (AbortSignal | undefined)[])
   stop(): void;
 } {
   const controller = new AbortController();
-  const stops = signals.map((signal) => {
+  const unsubscribes = signals.map((signal) => {
     const abort = () => abortWith(controller, signal?.reason);
     if (signal?.aborted) abort();
     return onAbort(signal, abort);
@@ -41,12 +41,12 @@ export function combineSignals(...signals: readonly (AbortSignal | undefined)[])
   return {
     signal: polyfillSignal(controller.signal),
     stop() {
-      for (const stop of stops) stop();
+      for (const unsubscribe of unsubscribes) unsubscribe();
     },
   };
 }
 
-function listen(signal: AbortSignal): SharedListener {
+function addSharedListener(signal: AbortSignal): SharedListener {
   const callbacks = new Set<() => void>();
   const callAll = () => {
     sharedListeners.delete(signal);
@@ -96,22 +96,22 @@ export function abortWith(controller: AbortController, reason: unknown): void {
  */
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
   const { throwIfAborted } = polyfillSignal(signal);
-  const checked = (read: () => unknown) => () => {
+  const withCheck = (read: () => unknown) => () => {
     check();
     return read.call(signal);
   };
   const members: PropertyDescriptorMap = {
-    throwIfAborted: { configurable: true, writable: true, value: checked(throwIfAborted) },
+    throwIfAborted: { configurable: true, writable: true, value: withCheck(throwIfAborted) },
   };
   for (const name of ["aborted", "reason"] as const) {
-    const own = Object.getOwnPropertyDescriptor(signal, name);
+    const ownDescriptor = Object.getOwnPropertyDescriptor(signal, name);
     // With a compatibility date before 2022-01-31, a Worker's signal keeps its state in plain properties, which can't
     // be wrapped. It's safe to skip them. A deployed Worker's clock doesn't advance during a computation, so `check`
     // wouldn't see an expiration anyway.
-    if (own && !own.get) continue;
+    if (ownDescriptor && !ownDescriptor.get) continue;
     // Use `Reflect.get`, because older workerd versions throw if the prototype's descriptor is read.
-    const inherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
-    members[name] = { configurable: true, get: checked(own?.get ?? inherited) };
+    const readInherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
+    members[name] = { configurable: true, get: withCheck(ownDescriptor?.get ?? readInherited) };
   }
   return Object.defineProperties(signal, members);
 }

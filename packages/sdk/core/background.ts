@@ -11,10 +11,10 @@ type WaitUntil = (work: Promise<unknown>) => void;
  * Set `endsWithCall` if the work usually finishes by the time its call or lease ends. Such work doesn't trigger the
  * Lambda warning.
  */
-export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
+export type RunInBackground = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
 /** `apiName` names the public function or class that was called. */
-export function createBackground(apiName: string, waitUntil: WaitUntil | undefined): Background {
+export function createBackground(apiName: string, waitUntil: WaitUntil | undefined): RunInBackground {
   return (work, options) => {
     const settled = work.catch(() => {});
     warnWithoutWaitUntil(apiName, waitUntil);
@@ -105,6 +105,8 @@ interface Globals {
 function findWaitUntil(): WaitUntil | undefined {
   const globals = globalThis as unknown as Globals;
   const contexts = REQUEST_CONTEXTS.map((symbol) => globals[symbol]?.get?.());
-  const host = [...contexts, globals.Netlify?.context, globals.EdgeRuntime].find((one) => one?.waitUntil);
+  const host = [...contexts, globals.Netlify?.context, globals.EdgeRuntime].find(
+    (candidate) => candidate?.waitUntil,
+  );
   return host?.waitUntil?.bind(host);
 }

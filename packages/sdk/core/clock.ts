@@ -35,7 +35,7 @@ function rejectOldRuntime(): never {
 }
 
 const platformNow = globalThis.performance?.now;
-const platformWall = Date.now;
+const platformDateNow = Date.now;
 
 /**
  * Reads the wall clock for measuring elapsed time. If a test mocks `Date` but not `performance`, this uses the real
@@ -43,7 +43,7 @@ const platformWall = Date.now;
  */
 function wallTime(clock: Clock): number {
   const readsDate = clock.wall === systemClock.wall;
-  return readsDate && performance.now === platformNow ? platformWall() : clock.wall();
+  return readsDate && performance.now === platformNow ? platformDateNow() : clock.wall();
 }
 
 /** Bytes to buffer at a time. Each `getRandomValues` call takes microseconds regardless of length. */
@@ -51,26 +51,26 @@ const POOL_BYTES = 1024;
 /** The buffer's maximum age, so processes resumed from the same snapshot don't reuse its bytes. */
 const MAX_POOL_AGE_MS = 1000;
 let pool = new Uint8Array();
-let filledAt = 0;
-let used = 0;
+let poolFilledAt = 0;
+let poolOffset = 0;
 
 /** Never hands out the same buffered bytes twice. */
 function pooledRandomBytes(length: number): Uint8Array {
   const now = Date.now();
-  if (used + length > pool.length || Math.abs(now - filledAt) > MAX_POOL_AGE_MS) {
+  if (poolOffset + length > pool.length || Math.abs(now - poolFilledAt) > MAX_POOL_AGE_MS) {
     pool = crypto.getRandomValues(new Uint8Array(Math.max(length, POOL_BYTES)));
-    filledAt = now;
-    used = 0;
+    poolFilledAt = now;
+    poolOffset = 0;
   }
-  used += length;
-  return pool.subarray(used - length, used);
+  poolOffset += length;
+  return pool.subarray(poolOffset - length, poolOffset);
 }
 
 /** @throws HoldfastError `invalid-argument` if a `Clock` method is missing. */
 export function checkClock(clock: Clock): void {
-  for (const part of ["now", "wall", "setTimeout", "clearTimeout", "randomBytes"] as const)
-    if (typeof clock?.[part] !== "function")
-      throw invalid(`clock must have a ${part}() method; see the Clock type.`);
+  for (const method of ["now", "wall", "setTimeout", "clearTimeout", "randomBytes"] as const)
+    if (typeof clock?.[method] !== "function")
+      throw invalid(`clock must have a ${method}() method; see the Clock type.`);
 }
 
 /** The longest timer delay that all platforms support. Longer timers fire immediately. */
@@ -97,18 +97,18 @@ export function sleep(clock: Clock, ms: number, signal?: AbortSignal, background
 }
 
 /**
- * Resolves to the result of `work`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on abort.
- * Doesn't cancel `work`.
+ * Resolves to the result of `promise`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on abort.
+ * Doesn't cancel `promise`.
  */
 export function raceTimeout<T>(
   clock: Clock,
   ms: number,
-  work: Promise<T> | undefined,
+  promise: Promise<T> | undefined,
   signal: AbortSignal | undefined,
   background = false,
 ): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
-    const settled =
+    const withCleanup =
       <Value>(settle: (value: Value) => void) =>
       (value: Value) => {
         clock.clearTimeout(timer);
@@ -116,11 +116,11 @@ export function raceTimeout<T>(
         settle(value);
       };
     const setTimer = background ? backgroundTimer : foregroundTimer;
-    const timer = setTimer(clock, () => settled(resolve)(undefined), ms);
-    const abort = () => settled(reject)(signal?.reason);
+    const timer = setTimer(clock, () => withCleanup(resolve)(undefined), ms);
+    const abort = () => withCleanup(reject)(signal?.reason);
     const unsubscribe = onAbort(signal, abort);
     if (signal?.aborted) abort();
-    work?.then(settled(resolve), settled(reject));
+    promise?.then(withCleanup(resolve), withCleanup(reject));
   });
 }
 
@@ -148,13 +148,13 @@ export function elapsedMs(clock: Clock, from: Instant): number {
 }
 
 /** The maximum difference between the local and server clock rates that leases tolerate. */
-const DRIFT = 0.01;
+const DRIFT_FACTOR = 0.01;
 /** Allows 1 ms for the server, which counts whole milliseconds, and 1 ms for local timers. */
 const ROUNDING_MS = 2;
 
 /** The shortest local time in which `ms` can have passed on the server. */
 export function minusDrift(ms: number): number {
-  return ms * (1 - DRIFT);
+  return ms * (1 - DRIFT_FACTOR);
 }
 
 /**

@@ -12,19 +12,19 @@ import type { ReadCommand, RepliesTo } from "./commands/reply-types.ts";
 import { randomToken } from "./commands/target.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
-import { type Election, election } from "./kinds/election.ts";
+import { createElection, type Election } from "./kinds/election.ts";
 import {
+  INSPECT_LIMIT,
   type Inspection,
-  inspection,
   type ListOptions,
   type LockPage,
-  list,
-  SHOWN,
+  listLockPage,
+  toInspection,
 } from "./kinds/inspection.ts";
-import { type Latch, type LatchOptions, latch } from "./kinds/latch.ts";
-import { type Mutexes, mutexes } from "./kinds/mutexes.ts";
-import { type ReadWriteLock, readWriteLock } from "./kinds/read-write.ts";
-import { type Semaphore, semaphore } from "./kinds/semaphore.ts";
+import { createLatch, type Latch, type LatchOptions } from "./kinds/latch.ts";
+import { buildMutexes, type Mutexes } from "./kinds/mutexes.ts";
+import { createReadWriteLock, type ReadWriteLock } from "./kinds/read-write.ts";
+import { createSemaphore, type Semaphore } from "./kinds/semaphore.ts";
 import {
   type TransactionFunction,
   type TransactionOptions,
@@ -35,7 +35,7 @@ import { type AdoptOptions, adopt } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
 import { type AcquireOptions, parseOptions } from "./lease/options.ts";
 import { checkName } from "./names.ts";
-import { WakeUps } from "./queue/wake-up-stream.ts";
+import { WakeUpStream } from "./queue/wake-up-stream.ts";
 import { perRequest } from "./request-scope.ts";
 import { checkKnown, checkWhole } from "./validate.ts";
 
@@ -179,49 +179,51 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
   connection.revocable?.(() => {
     for (const lease of context.current.manager.ownLeases()) lease.revoke({ isClosing: false });
   });
-  connection.closable?.((sparesWork) => {
+  connection.closable?.((keepRunning) => {
     const { manager } = context.current;
     for (const lease of manager.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
-      if (lease.followers.size === 0 && !(sparesWork && lease.openWork > 0))
+      if (lease.followers.size === 0 && !(keepRunning && lease.openWork > 0))
         lease.revoke({ isClosing: true });
     }
     return manager.ownLeases().map(({ terms }) => terms.claim);
   });
   return {
-    ...mutexes(context),
+    ...buildMutexes(context),
     readWrite(name) {
       checkName(name);
-      return readWriteLock(context, name);
+      return createReadWriteLock(context, name);
     },
     semaphore(name, options) {
       checkName(name);
-      return semaphore(context, name, options);
+      return createSemaphore(context, name, options);
     },
     election(name) {
       checkName(name);
-      return election(context, name);
+      return createElection(context, name);
     },
     latch(name, options) {
       checkName(name);
-      const wakeUps = perRequest(() => new WakeUps(clock, subscribe, latchChannel(name)));
-      return latch(context, wakeUps, name, options);
+      const wakeUps = perRequest(() => new WakeUpStream(clock, subscribe, latchChannel(name)));
+      return createLatch(context, wakeUps, name, options);
     },
     async acquireAll(names, input) {
-      const sorted = checkNames(names);
+      const sortedNames = checkNames(names);
       return context.closing.run(parseOptions(input, context.defaults, false), (options) =>
-        context.releases.after(sorted, options.signal, () => acquireAll(context.current, sorted, options)),
+        context.releases.after(sortedNames, options.signal, () =>
+          acquireAll(context.current, sortedNames, options),
+        ),
       );
     },
     transaction: (locks, reads, fn, input) => transaction(context, locks, reads, fn, input),
     async inspect(name) {
       checkName(name);
       const reply = await context.releases.after([name], undefined, () =>
-        context.commands.inspect(name, SHOWN, {}),
+        context.commands.inspect(name, INSPECT_LIMIT, {}),
       );
-      return inspection(name, reply, clock.wall());
+      return toInspection(name, reply, clock.wall());
     },
-    list: async (options) => list(context.commands, clock, options),
+    list: async (options) => listLockPage(context.commands, clock, options),
     async forceRelease(name, options = {}) {
       checkName(name);
       const { fence } = checkKnown(options, ["fence"], "forceRelease option");
@@ -256,7 +258,7 @@ export function createLocksOver(connection: Connection, options: ClientOptions =
   const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_KEYS, "connection option");
   if ((typeof commands !== "object" && typeof commands !== "function") || commands === null)
     throw invalid("createLocksOver: connection.commands must be an object.");
-  for (const [part, fn] of Object.entries({ subscribe, revocable }))
-    if (fn !== undefined && typeof fn !== "function") throw invalid(`${part} must be a function.`);
+  for (const [key, fn] of Object.entries({ subscribe, revocable }))
+    if (fn !== undefined && typeof fn !== "function") throw invalid(`${key} must be a function.`);
   return buildLocks(connection, checkKnown(options, CLIENT_OPTIONS, "createLocksOver option"));
 }

@@ -2,7 +2,10 @@
  * Call this as each object is created, not at module load. Some browsers lack `Symbol.asyncDispose`, and a polyfill may
  * not define it until later.
  */
-export function disposable<T extends object>(target: T, dispose: () => Promise<void>): T & AsyncDisposable {
+export function makeDisposable<T extends object>(
+  target: T,
+  dispose: () => Promise<void>,
+): T & AsyncDisposable {
   if (Symbol.asyncDispose && !(Symbol.asyncDispose in target))
     Object.defineProperty(target, Symbol.asyncDispose, {
       value: dispose,

@@ -115,8 +115,8 @@ export function emitter(listener: EventListener | undefined): Emit {
 /** Calls a user's sync or async listener, ignoring its errors. */
 export function notify<Value>(listener: ((value: Value) => unknown) | undefined, value: Value): void {
   try {
-    const returned = listener?.(value) as PromiseLike<unknown> | undefined;
+    const result = listener?.(value) as PromiseLike<unknown> | undefined;
     // Nothing awaits this promise, and an unhandled rejection would terminate a Node process.
-    returned?.then?.(undefined, () => {});
+    result?.then?.(undefined, () => {});
   } catch {}
 }

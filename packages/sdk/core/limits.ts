@@ -34,7 +34,7 @@ export interface Range {
   readonly max: number;
 }
 
-type Limited =
+type LimitName =
   | "nameLength"
   | "metadataLength"
   | "ttlMs"
@@ -52,7 +52,7 @@ type Limited =
  * integers, durations are in milliseconds, and lengths are in UTF-16 code units (metadata is measured as JSON).
  * `waitMs` can also be `Infinity`.
  */
-export const LIMITS: Readonly<Record<Limited, Range>> = {
+export const LIMITS: Readonly<Record<LimitName, Range>> = {
   nameLength: { min: 1, max: MAX_NAME_LENGTH },
   metadataLength: { min: 0, max: MAX_METADATA_LENGTH },
   ttlMs: { min: MIN_TTL_MS, max: DAY_MS },

@@ -28,9 +28,9 @@ export function processEnv(): object {
  */
 export function readVariable(variables: object, name: string, acceptsNumber = false): string {
   try {
-    const all = variables as Record<string, unknown>;
+    const env = variables as Record<string, unknown>;
     // An env file loader may leave a byte-order mark before the first name.
-    const value = all[name] || all[`\uFEFF${name}`];
+    const value = env[name] || env[`\uFEFF${name}`];
     if (typeof value === "number" && acceptsNumber) return String(value);
     return typeof value === "string" ? unquote(trimInvisible(value)) : "";
   } catch {

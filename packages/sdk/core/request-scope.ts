@@ -1,5 +1,5 @@
 /** How many requests' values are cached. An evicted request gets a new value. */
-const MAX_REQUESTS = 3;
+const MAX_CACHED_REQUESTS = 3;
 
 /**
  * Creates one value per request in Cloudflare Workers, and a single shared value elsewhere.
@@ -10,19 +10,19 @@ const MAX_REQUESTS = 3;
  */
 export function perRequest<T>(create: () => T): () => T {
   if (!isWorkerd()) {
-    let only: T | undefined;
+    let sharedValue: T | undefined;
     return () => {
-      only ??= create();
-      return only;
+      sharedValue ??= create();
+      return sharedValue;
     };
   }
-  let known: readonly { readonly isCurrent: () => boolean; readonly value: T }[] = [];
+  let cache: readonly { readonly isCurrent: () => boolean; readonly value: T }[] = [];
   return () => {
-    const current = known.find(({ isCurrent }) => isCurrent());
+    const current = cache.find(({ isCurrent }) => isCurrent());
     if (current) return current.value;
-    const created = { isCurrent: createRequestCheck(), value: create() };
-    known = [created, ...known.slice(0, MAX_REQUESTS - 1)];
-    return created.value;
+    const entry = { isCurrent: createRequestCheck(), value: create() };
+    cache = [entry, ...cache.slice(0, MAX_CACHED_REQUESTS - 1)];
+    return entry.value;
   };
 }
 
@@ -31,14 +31,14 @@ interface Socket {
 }
 
 /** Only Cloudflare Workers have this class. */
-type WithPair = { WebSocketPair?: new () => { readonly 0: Socket } };
+type WorkerGlobals = { WebSocketPair?: new () => { readonly 0: Socket } };
 
 export function isWorkerd(): boolean {
-  return (globalThis as WithPair).WebSocketPair !== undefined;
+  return (globalThis as WorkerGlobals).WebSocketPair !== undefined;
 }
 
 function createRequestCheck(): () => boolean {
-  const { WebSocketPair } = globalThis as unknown as Required<WithPair>;
+  const { WebSocketPair } = globalThis as unknown as Required<WorkerGlobals>;
   // Accessing a socket from another request throws synchronously.
   const socket = new WebSocketPair()[0];
   return () => {
@@ -52,27 +52,27 @@ function createRequestCheck(): () => boolean {
 }
 
 /** Runs `work` in the captured async context, after the current synchronous code finishes. */
-export type InContext = (work: () => unknown) => void;
+export type RunInContext = (fn: () => unknown) => void;
 
 /**
  * Captures the caller's async context, as seen by `AsyncLocalStorage` and tracing. There's no standard API for this
  * yet, but every platform runs a promise callback in the context where `then` was called.
  */
-export function captureContext(): InContext {
-  const added: (() => unknown)[] = [];
+export function captureContext(): RunInContext {
+  const pending: (() => unknown)[] = [];
   let wake = () => {};
   const listen = () => {
-    const woken = new Promise<void>((resolve) => {
+    const wakeUp = new Promise<void>((resolve) => {
       wake = resolve;
     });
-    void woken.then(() => {
+    void wakeUp.then(() => {
       listen();
-      for (const work of added.splice(0)) work();
+      for (const fn of pending.splice(0)) fn();
     });
   };
   listen();
-  return (work) => {
-    added.push(work);
+  return (fn) => {
+    pending.push(fn);
     wake();
   };
 }

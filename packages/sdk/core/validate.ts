@@ -3,9 +3,9 @@ import { invalid } from "./errors.ts";
 import { MAX_METADATA_LENGTH } from "./limits.ts";
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
-export function checkObject(value: unknown, what: string): void {
+export function checkObject(value: unknown, label: string): void {
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw invalid(`${what}s must be an object.`);
+    throw invalid(`${label}s must be an object.`);
 }
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
@@ -27,7 +27,9 @@ export function checkWhole(
   hint = "",
 ): number {
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max) return value;
-  throw invalid(`${name} must be a whole number${unit} from ${min} to ${max}${hint}, not ${show(value)}.`);
+  throw invalid(
+    `${name} must be a whole number${unit} from ${min} to ${max}${hint}, not ${describeValue(value)}.`,
+  );
 }
 
 /** Same as `checkWhole`, for a duration in milliseconds. */
@@ -75,7 +77,7 @@ export function checkSignal(signal: unknown, name = "signal"): AbortSignal | und
 }
 
 /** Only numbers are shown: any other value may contain a secret. */
-function show(value: unknown): string {
+function describeValue(value: unknown): string {
   return typeof value === "number" || value === null || value === undefined
     ? String(value)
     : `a ${typeof value}`;

@@ -4,7 +4,7 @@ import { MIN_TTL_MS } from "../core/limits.ts";
 import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
-import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
+import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
 import { checkKnown, checkMs, checkSignal } from "../core/validate.ts";
 import { warnOnce } from "../core/warn.ts";
 import { findMissingValues } from "../once/missing-value.ts";
@@ -29,12 +29,12 @@ export interface IsFirstOptions extends StoreOption {
   readonly signal?: AbortSignal | undefined;
 }
 
-const KNOWN = ["forMs", ...STORE_OPTION, "namespace", "signal"];
+const KNOWN_OPTIONS = ["forMs", ...STORE_OPTION_NAMES, "namespace", "signal"];
 /**
  * Limits retries, because a Worker can send only 50 requests. The last retry is sent 500 ms before the 5-second
  * deadline, which leaves time for its response.
  */
-const SPREAD = { tries: 8, overMs: 4500 };
+const RETRY_SPREAD = { tries: 8, overMs: 4500 };
 
 /**
  * Resolves to `true` for the first call with a key, and `false` for all other calls within `forMs`. Later calls don't
@@ -57,26 +57,26 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
   checkKey(key);
   if (options === undefined || typeof options === "number")
     throw invalid("isFirst needs the forMs option: isFirst(key, { forMs: 600_000 }).");
-  const chosen = chooseStore("isFirst", options);
-  checkKnown(options, KNOWN, "isFirst option");
-  checkKeepsValues("isFirst", chosen);
+  const chosenStore = chooseStore("isFirst", options);
+  checkKnown(options, KNOWN_OPTIONS, "isFirst option");
+  checkKeepsValues("isFirst", chosenStore);
   const forMs = checkMs("forMs", options.forMs, MIN_TTL_MS, TASK_LIMITS.keepForMs.max);
   const signal = checkSignal(options.signal);
-  const store = options.store ?? reuseDefaultStore(chosen, options.env);
+  const store = options.store ?? reuseDefaultStore(chosenStore, options.env);
   const namespace = chooseNamespace("isFirst", store, options.namespace).current();
 
   signal?.throwIfAborted();
   const request = { key, callId: randomToken(defaultClock(store)), forMs };
   // This call never waits for another caller, so it uses `tryAcquire`'s deadline.
-  return await firstCommand(store, namespace)(request, { signal, patienceMs: 0, spread: SPREAD });
+  return await firstCommand(store, namespace)(request, { signal, patienceMs: 0, spread: RETRY_SPREAD });
 }
 
 /** Only warns, like `once`, because a key such as `page:null` may be intentional. */
 function checkKey(key: unknown): void {
-  const [word] = findMissingValues(checkText("key", key, TASK_LIMITS.keyLength));
-  if (word !== undefined)
+  const [missingValue] = findMissingValues(checkText("key", key, TASK_LIMITS.keyLength));
+  if (missingValue !== undefined)
     warnOnce(
-      `an isFirst key contains "${word}". If that came from a missing header or field, unrelated calls share ` +
+      `an isFirst key contains "${missingValue}". If that came from a missing header or field, unrelated calls share ` +
         "that key, and only one of them gets true. Check the value before calling isFirst.",
     );
 }

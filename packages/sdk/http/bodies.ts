@@ -4,24 +4,25 @@ export { readUpTo } from "../runs/results/read-response.ts";
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
-const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
+const STREAMING_CONTENT_TYPE =
+  /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
 export function isStream({ headers }: Pick<Response, "headers">): boolean {
   // Hono's streamText and streamSSE set this header to chunked.
-  return STREAMED.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
+  return STREAMING_CONTENT_TYPE.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
 }
 
 /** Without pauses, an always-ready body would starve all timers, including the lease's. */
 const CHUNKS_BETWEEN_PAUSES = 64;
 
 /** Drains an unwanted body so its producer doesn't stall. Never rejects. */
-export async function discardRest(
+export async function drainBody(
   reader: ReadableStreamDefaultReader<Bytes>,
-  lost: AbortSignal,
+  lostSignal: AbortSignal,
 ): Promise<void> {
-  const cancel = () => void reader.cancel(lost.reason).catch(() => {});
-  if (lost.aborted) return cancel();
-  lost.addEventListener("abort", cancel, { once: true });
+  const cancel = () => void reader.cancel(lostSignal.reason).catch(() => {});
+  if (lostSignal.aborted) return cancel();
+  lostSignal.addEventListener("abort", cancel, { once: true });
   try {
     for (let chunks = 1; !(await reader.read()).done; chunks++)
       if (chunks % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);

@@ -1,5 +1,5 @@
 import type { OnceRun } from "../once/outcome.ts";
-import { freesKey, type Remember } from "./remember.ts";
+import { type Remember, shouldReleaseKey } from "./remember.ts";
 import type { IdempotentRun } from "./run.ts";
 
 export interface Claim {
@@ -11,15 +11,15 @@ export interface Claim {
   /** The `once` key. */
   readonly name: string;
   /** The `remember` functions of this wrapper and its outer wrappers. */
-  readonly remembers: readonly Remember[];
-  readonly outer: Hold | undefined;
+  readonly rememberFns: readonly Remember[];
+  readonly outer: GrantedClaim | undefined;
 }
 
 /** A granted claim, whose handler runs. */
-export interface Hold extends Claim {
+export interface GrantedClaim extends Claim {
   readonly run: OnceRun;
   /** Whether the wrapper has responded, in which case outer code may have resumed. */
-  readonly isAnswered: () => boolean;
+  readonly hasResponded: () => boolean;
   /** Whether a separately wrapped handler, one that doesn't enclose this one, has also run for this request. */
   readonly hasSibling: boolean;
   /** The `remember` functions of inner wrappers that deferred to this one. */
@@ -29,19 +29,21 @@ export interface Hold extends Claim {
   /** Set if no response can release the key. */
   isCommitted?: true;
   /** Set once the response is classified. `reusable` means the key is released or available to a corrected request. */
-  ending?: "used" | "reusable";
+  keyState?: "used" | "reusable";
 }
 
-export function strictestOf(remembers: readonly Remember[]): { readonly remember: Remember } {
-  return { remember: (response) => remembers.some((remember) => !freesKey(response, { remember })) };
+export function combineRememberFns(rememberFns: readonly Remember[]): { readonly remember: Remember } {
+  return {
+    remember: (response) => rememberFns.some((remember) => !shouldReleaseKey(response, { remember })),
+  };
 }
 
-const holds = /* @__PURE__ */ new WeakMap<IdempotentRun, Hold>();
+const claimsByRun = /* @__PURE__ */ new WeakMap<IdempotentRun, GrantedClaim>();
 
-export function setHold(run: IdempotentRun, hold: Hold): void {
-  holds.set(run, hold);
+export function setGrantedClaim(run: IdempotentRun, claim: GrantedClaim): void {
+  claimsByRun.set(run, claim);
 }
 
-export function holdOf(run: IdempotentRun | undefined): Hold | undefined {
-  return run && holds.get(run);
+export function grantedClaimOf(run: IdempotentRun | undefined): GrantedClaim | undefined {
+  return run && claimsByRun.get(run);
 }

@@ -44,42 +44,46 @@ interface ClientOptions {
 /**
  * A request with its own `waitUntil` needs its own client. All other requests share a client and its event streams.
  *
- * @param maker - The public function that was called.
+ * @param apiName - The public function that was called.
  * @throws HoldfastError `invalid-argument` for invalid options, unless the database depends on the request.
  */
-export function clientFor<Args extends readonly unknown[], T>(
-  maker: string,
+export function createClientResolver<Args extends readonly unknown[], T>(
+  apiName: string,
   options: ConnectionOptions<Args>,
-  create: (maker: string, options: ClientOptions) => T,
+  create: (apiName: string, options: ClientOptions) => T,
 ): (args: Args, platform: Platform) => T {
   const { store, env, namespace, waitUntil } = options;
-  const common = { ...(namespace !== undefined && { namespace }), ...(waitUntil && { waitUntil }) };
-  const shared = new WeakMap<object, T>();
+  const commonOptions = { ...(namespace !== undefined && { namespace }), ...(waitUntil && { waitUntil }) };
+  const sharedClients = new WeakMap<object, T>();
   if ("store" in options && env !== undefined)
     throw invalid(
-      `${maker} takes the "store" or "env" option, not both: "env" only configures the default store.`,
+      `${apiName} takes the "store" or "env" option, not both: "env" only configures the default store.`,
     );
   if (typeof store !== "function" && "store" in options)
-    shared.set(checkStore(maker, store), create(maker, { store: store as Store, ...common }));
+    sharedClients.set(
+      checkStore(apiName, store),
+      create(apiName, { store: store as Store, ...commonOptions }),
+    );
 
-  function databaseOf(args: Args, platform: Platform): Pick<ClientOptions, "store" | "env"> {
+  function resolveStoreOptions(args: Args, platform: Platform): Pick<ClientOptions, "store" | "env"> {
     if (store !== undefined)
-      return { store: checkStore(maker, typeof store === "function" ? store(...args) : store) };
+      return { store: checkStore(apiName, typeof store === "function" ? store(...args) : store) };
     const variables: object | undefined = typeof env === "function" ? env(...args) : (env ?? platform.env);
     return variables === undefined ? {} : { env: variables };
   }
 
   return (args, platform) => {
-    const database = databaseOf(args, platform);
-    if (platform.waitUntil) return create(maker, { ...database, waitUntil: platform.waitUntil, ...common });
-    const identity = database.store ?? database.env ?? options;
-    const client = shared.get(identity) ?? create(maker, { ...database, ...common });
-    shared.set(identity, client);
+    const storeOptions = resolveStoreOptions(args, platform);
+    if (platform.waitUntil)
+      return create(apiName, { ...storeOptions, waitUntil: platform.waitUntil, ...commonOptions });
+    const cacheKey = storeOptions.store ?? storeOptions.env ?? options;
+    const client = sharedClients.get(cacheKey) ?? create(apiName, { ...storeOptions, ...commonOptions });
+    sharedClients.set(cacheKey, client);
     return client;
   };
 }
 
-function checkStore(maker: string, store: Store | undefined): Store {
+function checkStore(apiName: string, store: Store | undefined): Store {
   if (typeof store?.run === "function") return store;
-  throw wrongClient(`${maker}: store must be a Holdfast store, such as restStore({ url, token })`, store);
+  throw wrongClient(`${apiName}: store must be a Holdfast store, such as restStore({ url, token })`, store);
 }

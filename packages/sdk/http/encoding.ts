@@ -3,7 +3,7 @@ import type { Bytes } from "./bodies.ts";
 // A stored response may be compressed with an encoding that the retry doesn't accept.
 
 /** Whether `Accept-Encoding` allows an encoding. A missing header allows none. */
-export function accepts(header: string | null, encoding: string): boolean {
+export function acceptsEncoding(header: string | null, encoding: string): boolean {
   const entries = (header ?? "").toLowerCase().replaceAll(/\s/g, "").split(",");
   const entryFor = (name: string) => entries.find((entry) => entry.split(";")[0] === name);
   const entry = entryFor(encoding) ?? entryFor("*");
@@ -13,7 +13,10 @@ export function accepts(header: string | null, encoding: string): boolean {
 type Zlib = Partial<Record<string, (bytes: Bytes) => Bytes>>;
 
 /** `DecompressionStream` lacks these in most runtimes. */
-const BY_ZLIB: Partial<Record<string, string>> = { br: "brotliDecompressSync", zstd: "zstdDecompressSync" };
+const ZLIB_METHODS: Partial<Record<string, string>> = {
+  br: "brotliDecompressSync",
+  zstd: "zstdDecompressSync",
+};
 
 /**
  * Returns the decompressed body, or `undefined` on failure. It fails in a Worker, for example, where the body is still
@@ -21,10 +24,10 @@ const BY_ZLIB: Partial<Record<string, string>> = { br: "brotliDecompressSync", z
  */
 export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
   try {
-    const method = BY_ZLIB[encoding];
+    const method = ZLIB_METHODS[encoding];
     if (method) return nodeZlib()?.[method]?.(bytes);
-    const plain = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(encoding as "gzip"));
-    return new Uint8Array(await new Response(plain).arrayBuffer());
+    const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(encoding as "gzip"));
+    return new Uint8Array(await new Response(decompressed).arrayBuffer());
   } catch {
     return undefined;
   }

@@ -3,7 +3,7 @@ import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts
 import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult } from "../runs/results/result.ts";
 import { Problem } from "./problem.ts";
-import { mayBeRequestKey, type Outline, outlineOf } from "./response-summary.ts";
+import { mayBeRequestKey, type ResponseSummary, summarizeResponse } from "./response-summary.ts";
 import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 
 // Describes a key for the CLI and dashboard. The key's `once` state isn't enough, because `once` reports success as
@@ -30,7 +30,7 @@ export interface ReadableResult {
  * After a crash, nothing is stored until the first retry. The result depends on that retry's options, which aren't
  * known here, so this message describes both possibilities.
  */
-const CUT_OFF =
+const INTERRUPTED_DESCRIPTION =
   'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';
 
 export async function explainKey(
@@ -39,26 +39,27 @@ export async function explainKey(
   { withResult = false } = {},
 ): Promise<ExplainedKey | undefined> {
   let record: TaskRecord | null | undefined;
-  const look: CronCommands["look"] = async (ask, options) => {
-    let found = await commands.look(ask, options);
+  const look: CronCommands["look"] = async (request, options) => {
+    let reply = await commands.look(request, options);
     // The lock service includes an outline of the response even if results weren't requested. Databases and legacy
     // versions of the service don't, so in that case, request the full response.
-    if (!ask.results && lacksResponse(key, found.records[0]))
-      found = await commands.look({ ...ask, results: true }, options);
-    [record] = found.records;
-    return found;
+    if (!request.results && lacksResponse(key, reply.records[0]))
+      reply = await commands.look({ ...request, results: true }, options);
+    [record] = reply.records;
+    return reply;
   };
   const report = await inspectKey({ look }, key, { withResult });
   if (!report || !record) return undefined;
-  const explained = { ...report, meaning: STATE_DESCRIPTIONS[report.state] };
-  if (report.state === "interrupted" && mayBeRequestKey(key)) return { ...report, meaning: CUT_OFF };
-  if (report.state !== "remembered") return explained;
-  const isDropped = lacksResponse(key, record) && !record.remembered;
-  const outline = isDropped ? TOO_LARGE : outlineOf(key, record.result);
+  const explanation = { ...report, meaning: STATE_DESCRIPTIONS[report.state] };
+  if (report.state === "interrupted" && mayBeRequestKey(key))
+    return { ...report, meaning: INTERRUPTED_DESCRIPTION };
+  if (report.state !== "remembered") return explanation;
+  const isResultDropped = lacksResponse(key, record) && !record.remembered;
+  const summary = isResultDropped ? TOO_LARGE : summarizeResponse(key, record.result);
   return {
-    ...explained,
-    ...(outline && (await explainRetry(outline))),
-    ...(report.result && { readable: await makeReadable(report.result, record.once?.resultTypes, outline) }),
+    ...explanation,
+    ...(summary && (await explainRetry(summary))),
+    ...(report.result && { readable: await makeReadable(report.result, record.once?.resultTypes, summary) }),
   };
 }
 
@@ -67,16 +68,16 @@ function lacksResponse(key: string, record: TaskRecord | null | undefined): bool
 }
 
 async function explainRetry(
-  outline: Outline,
+  summary: ResponseSummary,
 ): Promise<Pick<ExplainedKey, "state" | "meaning" | "retryStatus">> {
   try {
-    const { status } = await replayPlain({ ...outline, headers: [] });
+    const { status } = await replayDecompressed({ ...summary, headers: [] });
     const meaning = `A retry skips the handler and gets the stored response (status ${status}).`;
     return { state: "remembered", retryStatus: status, meaning };
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return {
-      state: outline.notKept === "interrupted" ? "interrupted" : "remembered",
+      state: summary.notKept === "interrupted" ? "interrupted" : "remembered",
       retryStatus: error.status,
       meaning: `A retry skips the handler and gets status ${error.status}: "${error.message}"`,
     };
@@ -84,23 +85,23 @@ async function explainRetry(
 }
 
 /** Omits `Accept-Encoding` so a compressed body is decompressed. */
-function replayPlain(stored: StoredResponse): Promise<Response> {
+function replayDecompressed(stored: StoredResponse): Promise<Response> {
   return replay(stored, { headers: new Headers() });
 }
 
-const REDACTED =
+const REDACTED_MESSAGE =
   "To see this response's body and headers, your API key also needs locks:acquire or locks:admin.";
 
 async function makeReadable(
   json: string,
   types: string | undefined,
-  outline: Outline | undefined,
+  summary: ResponseSummary | undefined,
 ): Promise<ReadableResult> {
   try {
     const { status, headers, redacted } = JSON.parse(json);
-    if (outline && redacted) return { text: REDACTED };
+    if (summary && redacted) return { text: REDACTED_MESSAGE };
     const result = decodeResult(json, types);
-    const response = outline ? await replayPlain(result as StoredResponse) : result;
+    const response = summary ? await replayDecompressed(result as StoredResponse) : result;
     if (!isResponse(response) || response.body === null) return { text: json };
     const body = new TextDecoder("utf-8", { fatal: true }).decode(await response.arrayBuffer());
     return { text: JSON.stringify({ status, headers }), body };

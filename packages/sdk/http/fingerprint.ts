@@ -17,16 +17,19 @@ export async function fingerprintsOf(
   const { pathname, search } = new URL(request.url);
   const target = [request.method, pathname + search];
   const values = headers.map((name) => request.headers.get(name));
-  const byBytes = (head: HeaderValues) => digest([...target, ...head], bytes);
+  const hashBytes = (headerValues: HeaderValues) => digest([...target, ...headerValues], bytes);
   // Each form submission uses a different boundary, in both the body and the content type.
-  const byFields = (head: HeaderValues) => digest([...target, ...head.map(withoutBoundary), fields]);
-  const hash = fields ? byFields : byBytes;
+  const hashFields = (headerValues: HeaderValues) =>
+    digest([...target, ...headerValues.map(withoutBoundary), fields]);
+  const hash = fields ? hashFields : hashBytes;
 
   const exact = await hash(values);
-  const plain = values.map((value, i) => (value && headers[i] === "content-type" ? plainType(value) : value));
-  const canonical = plain.every((value, i) => value === values[i]) ? exact : await hash(plain);
+  const normalized = values.map((value, i) =>
+    value && headers[i] === "content-type" ? normalizeContentType(value) : value,
+  );
+  const canonical = normalized.every((value, i) => value === values[i]) ? exact : await hash(normalized);
   // Legacy: b1fa972 compared forms by their bytes, and may have stored the response.
-  return { exact: fields && bytes.length > 0 ? [exact, await byBytes(values)] : [exact], canonical };
+  return { exact: fields && bytes.length > 0 ? [exact, await hashBytes(values)] : [exact], canonical };
 }
 
 type HeaderValues = readonly (string | null)[];
@@ -36,7 +39,7 @@ function withoutBoundary(value: string | null): string | null {
 }
 
 /** `Application/JSON; charset="UTF-8"` means the same as `application/json`. */
-function plainType(type: string): string {
+function normalizeContentType(type: string): string {
   const parts = type.toLowerCase().split(";");
   return parts
     .map((part) => part.trim())

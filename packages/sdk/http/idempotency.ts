@@ -2,12 +2,12 @@ import { createBackground } from "../core/background.ts";
 import { invalid } from "../core/errors.ts";
 import { createOnceFor } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
-import { type Hold, holdOf } from "./claim.ts";
-import { clientFor, type Platform } from "./connection.ts";
+import { type GrantedClaim, grantedClaimOf } from "./claim.ts";
+import { createClientResolver, type Platform } from "./connection.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
-import { type Handled, type Handler, handleOnce } from "./handle-once.ts";
-import { callerByAuthorization, checkCaller, checkOwnKey, parseIdempotencyKey } from "./key.ts";
-import { join, nameFor, supersede, withOuter } from "./nesting.ts";
+import { type HandleResult, type Handler, handleOnce } from "./handle-once.ts";
+import { callerByAuthorization, checkCaller, checkCustomKey, parseIdempotencyKey } from "./key.ts";
+import { claimChain, deferToOuter, nestedOnceKey, supersede } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { type BodyLimits, declaresBody, type RequestBody } from "./request.ts";
@@ -22,7 +22,7 @@ export interface Exchange<Args> extends Handler {
   readonly args: Args;
   readonly platform: Platform;
   /** The run this request already belongs to, if the framework has per-request storage for it. */
-  readonly enclosing?: IdempotentRun | undefined;
+  readonly enclosingRun?: IdempotentRun | undefined;
   /**
    * Reads the body, leaving it readable for the handler.
    *
@@ -39,22 +39,22 @@ export interface Exchange<Args> extends Handler {
  *
  * @throws Problem to send to the client.
  */
-export type Guard<Args> = (exchange: Exchange<Args>) => Promise<Handled | "unguarded">;
+export type Guard<Args> = (exchange: Exchange<Args>) => Promise<HandleResult | "unguarded">;
 
 const SAFE_METHODS = ["GET", "HEAD", "OPTIONS", "TRACE"];
 const METHODS_NEEDING_KEY = ["POST", "PATCH"];
-const NOT_COMPARED: RequestBody = { bytes: /* @__PURE__ */ new Uint8Array(), fields: [] };
+const IGNORED_BODY: RequestBody = { bytes: /* @__PURE__ */ new Uint8Array(), fields: [] };
 
 /**
- * @param maker - The public function that was called.
+ * @param apiName - The public function that was called.
  * @throws HoldfastError `invalid-argument` for invalid options.
  */
 export function createGuard<Args extends readonly unknown[]>(
-  maker: string,
+  apiName: string,
   options: IdempotentOptions<Args>,
 ): Guard<Args> {
-  const settings = checkOptions(maker, options);
-  const onceFor = onceClients(maker, options);
+  const settings = checkOptions(apiName, options);
+  const getOnceClient = createOnceResolver(apiName, options);
   const { required, bodyLimits } = settings;
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
@@ -71,7 +71,7 @@ export function createGuard<Args extends readonly unknown[]>(
     if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
       return undefined;
     if (options.key) {
-      const key = checkOwnKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
+      const key = checkCustomKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
       // Unlike a missing header, this is an error for every method, because `key` may have rejected a signature.
       if (key === undefined && required)
         throw new Problem("key-missing", "The request's idempotency key is missing or was rejected.");
@@ -84,19 +84,19 @@ export function createGuard<Args extends readonly unknown[]>(
     throw new Problem("key-missing", detail);
   }
 
-  function findOuter({ request, enclosing }: Exchange<Args>): Hold | undefined {
-    if (enclosing) return holdOf(enclosing);
-    const hold = holdOf(idempotentRun(request));
+  function findOuterClaim({ request, enclosingRun }: Exchange<Args>): GrantedClaim | undefined {
+    if (enclosingRun) return grantedClaimOf(enclosingRun);
+    const attachedClaim = grantedClaimOf(idempotentRun(request));
     // If this wrapper already ran for this request object, the object is being reused. The earlier run is still
     // attached, but doesn't enclose this one.
-    return withOuter(hold).some(({ wrapper }) => wrapper === guard) ? undefined : hold;
+    return claimChain(attachedClaim).some(({ wrapper }) => wrapper === guard) ? undefined : attachedClaim;
   }
 
   /**
    * A nested wrapper inherits the outer key unless its own `key` function returns one. It inherits the outer caller if
    * there's no `scope` and no Authorization header.
    */
-  async function identify(exchange: Exchange<Args>, outer: Hold | undefined) {
+  async function identify(exchange: Exchange<Args>, outer: GrantedClaim | undefined) {
     const { request, args } = exchange;
     const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
     if (key === undefined) return undefined;
@@ -107,26 +107,26 @@ export function createGuard<Args extends readonly unknown[]>(
     return { key, scope, caller: callerByAuthorization(request.headers) };
   }
 
-  async function guard(exchange: Exchange<Args>): Promise<Handled | "unguarded"> {
+  async function guard(exchange: Exchange<Args>): Promise<HandleResult | "unguarded"> {
     const { request, args, platform } = exchange;
-    const outer = findOuter(exchange);
-    const found = await identify(exchange, outer).catch((error: unknown) => {
+    const outer = findOuterClaim(exchange);
+    const identity = await identify(exchange, outer).catch((error: unknown) => {
       // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
       supersede(outer);
       throw error;
     });
-    if (!found) return "unguarded";
-    const { key, scope, caller } = found;
+    if (!identity) return "unguarded";
+    const { key, scope, caller } = identity;
     if (key === outer?.key && scope === outer.scope && caller === outer.caller)
-      return join(outer, settings.remember, request);
+      return deferToOuter(outer, settings.remember, request);
     supersede(outer);
     const hash = await hashRequest(caller, key);
-    const remembers = [settings.remember, ...(outer ? [...outer.remembers, ...outer.joined] : [])];
-    const claim = { ...found, wrapper: guard, name: nameFor(hash, key, outer), outer, remembers };
-    const body = settings.compareBody ? await exchange.readBody(bodyLimits) : NOT_COMPARED;
+    const rememberFns = [settings.remember, ...(outer ? [...outer.rememberFns, ...outer.joined] : [])];
+    const claim = { ...identity, wrapper: guard, name: nestedOnceKey(hash, key, outer), outer, rememberFns };
+    const body = settings.compareBody ? await exchange.readBody(bodyLimits) : IGNORED_BODY;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
-    const background = createBackground(maker, options.waitUntil ?? platform.waitUntil);
-    const once = onceFor(args, platform);
+    const background = createBackground(apiName, options.waitUntil ?? platform.waitUntil);
+    const once = getOnceClient(args, platform);
     return handleOnce({ claim, hash, fingerprints }, exchange, { once, background, settings });
   }
 
@@ -138,21 +138,23 @@ export function createGuard<Args extends readonly unknown[]>(
     });
 }
 
-function onceClients<Args extends readonly unknown[]>(
-  maker: string,
+function createOnceResolver<Args extends readonly unknown[]>(
+  apiName: string,
   options: IdempotentOptions<Args>,
 ): (args: Args, platform: Platform) => OnceCall {
-  if (options.store !== undefined || !("once" in options)) return clientFor(maker, options, createOnceFor);
+  if (options.store !== undefined || !("once" in options))
+    return createClientResolver(apiName, options, createOnceFor);
   const { once } = options;
-  const mistake = () => invalid('"once" must be a function that returns the client: { once: () => once }.');
-  if (typeof once !== "function") throw mistake();
+  const invalidOnceError = () =>
+    invalid('"once" must be a function that returns the client: { once: () => once }.');
+  if (typeof once !== "function") throw invalidOnceError();
   return (args) => {
     const client = once(...args);
     if (typeof client === "function") return client;
     // The user passed `{ once }` instead of `{ once: () => once }`. So the call above ran the `once` client itself, and
     // `client` is the promise it returned. Catch the rejection, which would otherwise crash the process.
     Promise.resolve(client).catch(() => {});
-    throw mistake();
+    throw invalidOnceError();
   };
 }
 

@@ -1,13 +1,13 @@
 import { hasCode } from "../core/errors.ts";
 import type { Once } from "../once/create-once.ts";
 import type { OnceCall, OnceOptions } from "../once/options.ts";
-import { asksForCorrection } from "../runs/results/response-rule.ts";
+import { isCorrectableStatus } from "../runs/results/response-rule.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
 // Handles a key reused with a different request. That's a client error, unless the stored response (such as a 400)
 // asked the client to correct its request.
 
-type Stored = StoredResponse | undefined;
+type MaybeStoredResponse = StoredResponse | undefined;
 
 /**
  * Returns the response stored earlier for this same request, if there is one. Otherwise, checks whether the key's
@@ -16,24 +16,24 @@ type Stored = StoredResponse | undefined;
  *
  * @param fingerprint - The request's canonical fingerprint.
  */
-export async function recallOrFree(
+export async function findResponseOrReleaseKey(
   once: OnceCall,
   name: string,
   fingerprint: string,
   options: Pick<OnceOptions, "keepForMs" | "maxResultLength" | "signal">,
-): Promise<Stored> {
-  if (!hasRecords(once)) return undefined;
+): Promise<MaybeStoredResponse> {
+  if (!supportsPeekAndForget(once)) return undefined;
   try {
-    const current = await remembered(once, name);
+    const current = await peekResponse(once, name);
     if (current?.fingerprint === fingerprint) return current;
-    const superseded = await remembered(once, `${name}:${fingerprint}`);
+    const superseded = await peekResponse(once, `${name}:${fingerprint}`);
     if (superseded || !isCorrectable(current)) return superseded;
     // Before releasing the key, save a copy of the current response under the original request's fingerprint, so that
     // request can still be replayed. For example, a client that retries after a 308 starts at the old URL and needs the
     // redirect again.
     await once(`${name}:${current.fingerprint}`, () => current, options);
     // Keep any response a corrected request stored in the meantime.
-    const isStillCurrent = (stored: Stored) =>
+    const isStillCurrent = (stored: MaybeStoredResponse) =>
       isCorrectable(stored) && stored.fingerprint === current.fingerprint;
     await once.forget(name, { onlyIf: isStillCurrent });
   } catch (error) {
@@ -44,21 +44,21 @@ export async function recallOrFree(
 }
 
 /** The `once` option may return a custom function that lacks `peek` and `forget`. */
-function hasRecords(once: OnceCall): once is Once {
+function supportsPeekAndForget(once: OnceCall): once is Once {
   return "peek" in once && "forget" in once;
 }
 
-async function remembered(once: Once, name: string): Promise<Stored> {
-  const known = await once.peek<Stored>(name);
-  return known.state === "remembered" ? known.result : undefined;
+async function peekResponse(once: Once, name: string): Promise<MaybeStoredResponse> {
+  const keyState = await once.peek<MaybeStoredResponse>(name);
+  return keyState.state === "remembered" ? keyState.result : undefined;
 }
 
-export function isCorrectable(stored: Stored): stored is StoredResponse {
+export function isCorrectable(stored: MaybeStoredResponse): stored is StoredResponse {
   // The fingerprint is left out when work may have been done. It's also missing from responses stored by legacy builds,
   // which didn't record whether a redirect was thrown.
   if (stored?.fingerprint === undefined) return false;
   if (stored.thrown && stored.status < 400) return false;
   // The handler may still be writing a stream.
   if ("notKept" in stored && stored.notKept === "streamed") return false;
-  return asksForCorrection(stored.status);
+  return isCorrectableStatus(stored.status);
 }

@@ -7,8 +7,8 @@ import { Problem } from "./problem.ts";
 
 // draft-ietf-httpapi-idempotency-key-header §2.1: an Item Structured Header (RFC 9651 §3.3.3) whose value is a String.
 // Items can have parameters, but none is defined.
-const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
-const LONGEST = 255;
+const QUOTED_STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
+const MAX_KEY_LENGTH = 255;
 
 /**
  * Most clients send keys unquoted and build them from arbitrary text, such as `order #7 of ann@example.com`.
@@ -18,18 +18,19 @@ const LONGEST = 255;
 export function parseIdempotencyKey(header: string): string {
   const value = header.trim();
   const isQuoted = value.startsWith('"');
-  const key = isQuoted ? STRING.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
-  if (key === undefined) throw malformed("starts with a double quote but isn't a valid quoted string");
+  const key = isQuoted ? QUOTED_STRING.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
+  if (key === undefined)
+    throw malformedKeyProblem("starts with a double quote but isn't a valid quoted string");
   // Servers join repeated headers with ", ".
-  if (!isQuoted && key.includes(", ")) throw malformed("has multiple values");
-  if (key === "") throw malformed("is empty");
-  if (key.length > LONGEST) throw malformed(`has ${key.length} characters`);
+  if (!isQuoted && key.includes(", ")) throw malformedKeyProblem("has multiple values");
+  if (key === "") throw malformedKeyProblem("is empty");
+  if (key.length > MAX_KEY_LENGTH) throw malformedKeyProblem(`has ${key.length} characters`);
   return key;
 }
 
-function malformed(fault: string): Problem {
-  const advice = `Send one key of 1 to ${LONGEST} characters, such as a UUID.`;
-  return new Problem("key-malformed", `The Idempotency-Key header ${fault}. ${advice}`);
+function malformedKeyProblem(reason: string): Problem {
+  const advice = `Send one key of 1 to ${MAX_KEY_LENGTH} characters, such as a UUID.`;
+  return new Problem("key-malformed", `The Idempotency-Key header ${reason}. ${advice}`);
 }
 
 /**
@@ -37,7 +38,7 @@ function malformed(fault: string): Problem {
  *
  * @throws Problem 400 for a value that would give different requests the same key, like an object or `order:null`.
  */
-export function checkOwnKey(key: unknown): string | undefined {
+export function checkCustomKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
   if (typeof key !== "string" && !Number.isSafeInteger(key)) {
     warnOnce('the "key" function must return a string, an integer, or undefined (no idempotency key).');
@@ -60,14 +61,14 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
 }
 
 /** Scope results that mean there's no caller. Untyped code might return `isSignedIn && user.id` or `Number(header)`. */
-const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
+const NO_CALLER_VALUES: readonly unknown[] = [undefined, null, "", false, Number.NaN];
 
 /** @throws Problem 401 if there's no caller, because such requests would get each other's responses. */
 export function checkCaller(caller: unknown): string | number {
   if (typeof caller === "bigint") return String(caller);
   if (typeof caller === "number" && Number.isFinite(caller)) return caller;
   if (typeof caller === "string" && caller !== "" && !isFromMissingValue("scope", caller)) return caller;
-  if (typeof caller !== "string" && !NO_CALLER.includes(caller))
+  if (typeof caller !== "string" && !NO_CALLER_VALUES.includes(caller))
     warnOnce(
       'a request got a 401 because your "scope" function didn\'t return a string or number. Other values may not ' +
         "distinguish one caller from another. Return the user's ID, as in String(user.id).",
@@ -77,10 +78,10 @@ export function checkCaller(caller: unknown): string | number {
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
   // Random keys can legitimately contain NaN between separators.
-  const word = findMissingValues(text).find((found) => found !== "NaN");
-  if (word === undefined) return false;
+  const missingValue = findMissingValues(text).find((match) => match !== "NaN");
+  if (missingValue === undefined) return false;
   warnOnce(
-    `a request was refused because the ${option} option returned a string containing "${word}", probably from a ` +
+    `a request was refused because the ${option} option returned a string containing "${missingValue}", probably from a ` +
       "missing header or field. Unrelated requests would get each other's responses. If part of the string is " +
       'optional, give it a default, as in team ?? "none".',
   );

@@ -1,6 +1,6 @@
 import { isResponse } from "../runs/results/response-rule.ts";
-import { type Claim, type Hold, holdOf } from "./claim.ts";
-import { type Remember, repeatsAfterCutOff } from "./remember.ts";
+import { type Claim, type GrantedClaim, grantedClaimOf } from "./claim.ts";
+import { allowsRerunIfInterrupted, type Remember } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
 import { onceKeyOf } from "./request-key.ts";
 import { idempotentRun } from "./run.ts";
@@ -13,12 +13,12 @@ import { INTERRUPTED, replay } from "./stored-response.ts";
 // The exception is when both wrappers have the same scope and key: then the outer wrapper handles the key. In both
 // cases, the key is kept if any wrapper's `remember` would keep it.
 
-export function withOuter(hold: Hold | undefined): Hold[] {
-  return hold ? [hold, ...withOuter(hold.outer)] : [];
+export function claimChain(claim: GrantedClaim | undefined): GrantedClaim[] {
+  return claim ? [claim, ...claimChain(claim.outer)] : [];
 }
 
-export function supersede(hold: Hold | undefined): void {
-  for (const each of withOuter(hold)) each.isSuperseded = true;
+export function supersede(claim: GrantedClaim | undefined): void {
+  for (const entry of claimChain(claim)) entry.isSuperseded = true;
 }
 
 /**
@@ -27,13 +27,13 @@ export function supersede(hold: Hold | undefined): void {
  * @throws Problem 409 if the outer wrapper is rerunning the request after a crash and the inner one doesn't allow
  * reruns.
  */
-export async function join(
-  outer: Hold,
+export async function deferToOuter(
+  outer: GrantedClaim,
   remember: Remember,
   request: RequestHead,
 ): Promise<Response | "unguarded"> {
   outer.joined.push(remember);
-  if (!outer.run.interrupted || repeatsAfterCutOff({ remember })) return "unguarded";
+  if (!outer.run.interrupted || allowsRerunIfInterrupted({ remember })) return "unguarded";
   outer.isCommitted = true;
   return replay(INTERRUPTED, request);
 }
@@ -42,8 +42,8 @@ export async function join(
  * Nested wrappers with the same idempotency key get different `once` keys. Otherwise, their keys could collide: two
  * `scope` functions may use the same string to mean different callers.
  */
-export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
-  const depth = withOuter(outer).filter((each) => each.key === key).length;
+export function nestedOnceKey(hash: string, key: string, outer: GrantedClaim | undefined): string {
+  const depth = claimChain(outer).filter((entry) => entry.key === key).length;
   return onceKeyOf(hash, depth);
 }
 
@@ -52,24 +52,26 @@ export function nameFor(hash: string, key: string, outer: Hold | undefined): str
  * Earlier runs don't count once they have all ended, so a request object can be reused.
  */
 export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
-  const enclosing = withOuter(outer);
-  const others = withOuter(holdOf(idempotentRun(request))).filter((hold) => !enclosing.includes(hold));
-  return enclosing.some(({ ending }) => ending) || others.some(({ ending }) => !ending);
+  const enclosingClaims = claimChain(outer);
+  const otherClaims = claimChain(grantedClaimOf(idempotentRun(request))).filter(
+    (claim) => !enclosingClaims.includes(claim),
+  );
+  return enclosingClaims.some(({ keyState }) => keyState) || otherClaims.some(({ keyState }) => !keyState);
 }
 
 // A handler may pass a copied or new request to an inner wrapper. The outer wrapper can't detect that from its own
 // request object, so this map records which wrapper produced each response.
 
-const responses = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
+const responseOrigins = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
 
 /** Identifies a response by its body, because middleware that adds a header creates a new response with that body. */
-function coreOf(answer: unknown): object {
-  return Object(isResponse(answer) ? (answer.body ?? answer) : answer);
+function responseIdentity(response: unknown): object {
+  return Object(isResponse(response) ? (response.body ?? response) : response);
 }
 
-/** @param answer - What the wrapper returns or throws for a keyed request. */
-export function recordResponse(answer: unknown, wrapper: object, request: RequestHead): void {
-  responses.set(coreOf(answer), { wrapper, request });
+/** @param response - What the wrapper returns or throws for a keyed request. */
+export function recordResponse(response: unknown, wrapper: object, request: RequestHead): void {
+  responseOrigins.set(responseIdentity(response), { wrapper, request });
 }
 
 /**
@@ -77,13 +79,13 @@ export function recordResponse(answer: unknown, wrapper: object, request: Reques
  * of this request or a request to another route.
  */
 export function findInnerRequest(
-  answer: unknown,
+  response: unknown,
   wrapper: object,
   request: RequestHead,
 ): "a copy" | "another route" | undefined {
-  const given = responses.get(coreOf(answer));
-  if (!given || given.wrapper === wrapper || given.request === request) return undefined;
-  const { headers, method, url } = given.request;
+  const origin = responseOrigins.get(responseIdentity(response));
+  if (!origin || origin.wrapper === wrapper || origin.request === request) return undefined;
+  const { headers, method, url } = origin.request;
   const key = headers.get("idempotency-key");
   if (!key || key !== request.headers.get("idempotency-key")) return undefined;
   // Compare only the end of the path, because a mounted app doesn't see the prefix it's mounted under.

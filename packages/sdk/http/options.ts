@@ -118,7 +118,7 @@ export interface CheckedOptions extends StoreRules {
   };
 }
 
-const KNOWN = [
+const KNOWN_OPTIONS = [
   ...["store", "env", "namespace", "waitUntil", "once"],
   ...["key", "required", "scope", "compareBody", "fingerprintHeaders", "keepHeaders", "remember"],
   ...["documentation", "maxRequestBytes", "maxAnswerBytes"],
@@ -131,8 +131,8 @@ const MAX_RESPONSE_BYTES = 524_288;
 const GRACE_MS = 1000;
 
 /** @throws HoldfastError `invalid-argument`. */
-export function checkOptions(maker: string, options: IdempotentOptions<never>): CheckedOptions {
-  checkKnown(options, KNOWN, `${maker} option`);
+export function checkOptions(apiName: string, options: IdempotentOptions<never>): CheckedOptions {
+  checkKnown(options, KNOWN_OPTIONS, `${apiName} option`);
   const { required = true, remember = isFinal, documentation } = options;
   const { key, scope, compareBody = true } = options;
   for (const [name, value] of Object.entries({ key, scope, remember })) checkFunction(name, value);
@@ -155,7 +155,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
     graceMs: GRACE_MS,
   };
   // Validate now, because `once` wouldn't reject these durations until the first keyed request.
-  parseOnce(maker, times);
+  parseOnce(apiName, times);
   return {
     required,
     compareBody: checkFlag("compareBody", compareBody),

@@ -19,7 +19,7 @@ const PROBLEMS = {
 export type RefusalCode = keyof typeof PROBLEMS;
 
 /** For routes that don't get their key from the header. */
-const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
+const CUSTOM_KEY_TITLES: Partial<Record<RefusalCode, string>> = {
   "key-missing": "The request has no valid key",
   "key-malformed": "The request's key is malformed",
   "in-progress": "A request with this key is in progress",
@@ -27,15 +27,15 @@ const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
   "key-reused": "The key was already used",
 };
 
-const MIN_PAUSE_S = 1;
+const MIN_RETRY_AFTER_S = 1;
 /**
  * The maximum Retry-After, in seconds. The time left on a lease is a poor estimate of the wait: leases are renewed, and
  * a run usually ends long before its lease expires.
  */
-const MAX_PAUSE_S = 5;
+const MAX_RETRY_AFTER_S = 5;
 
 /** Fallback link for APIs that don't document the header. */
-const DRAFT = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/";
+const IETF_DRAFT_URL = "https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/";
 
 export interface ProblemExtras {
   readonly retryAfterS?: number;
@@ -67,7 +67,7 @@ export class Problem extends Error {
           link: documentation,
           type: documentation.includes("#") ? documentation : `${documentation}#${this.code}`,
         }
-      : !hasOwnKey && { link: DRAFT };
+      : !hasOwnKey && { link: IETF_DRAFT_URL };
     return new Problem(this.code, this.message, { ...this.extras, ...links, hasOwnKey });
   }
 
@@ -75,8 +75,8 @@ export class Problem extends Error {
   toResponse(): Response {
     const { code, message: detail } = this;
     const { retryAfterS, type, link, hasOwnKey } = this.extras;
-    const [status, usualTitle] = PROBLEMS[code];
-    const title = (hasOwnKey && TITLES_FOR_OWN_KEY[code]) || usualTitle;
+    const [status, defaultTitle] = PROBLEMS[code];
+    const title = (hasOwnKey && CUSTOM_KEY_TITLES[code]) || defaultTitle;
     const body = { type: type ?? `urn:holdfast:problem:${code}`, title, status, code, detail };
     const headers = new Headers({
       "content-type": "application/problem+json",
@@ -89,27 +89,31 @@ export class Problem extends Error {
   }
 }
 
-/** @param busy - The code to use if another request holds the lock. */
-export function problemFor(error: unknown, busy: "in-progress" | "held"): unknown {
+/** @param busyCode - The code to use if another request holds the lock. */
+export function problemFor(error: unknown, busyCode: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
-    const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);
+    const retryAfterS = Math.min(
+      Math.max(Math.ceil(error.freeInMs / 1000), MIN_RETRY_AFTER_S),
+      MAX_RETRY_AFTER_S,
+    );
     const detail =
-      busy === "held"
+      busyCode === "held"
         ? "Another request has the lock. Try again later."
         : "The first request with this key is still running. Try again later with the same key.";
-    return new Problem(busy, detail, { retryAfterS, cause: error });
+    return new Problem(busyCode, detail, { retryAfterS, cause: error });
   }
   if (!(error instanceof HoldfastError)) return error;
-  const again = { retryAfterS: MIN_PAUSE_S, cause: error };
-  const lost = "The request lost its lock before completing and may or may not have taken effect.";
-  if (error.code === "lost") return new Problem("lost", lost, again);
-  if (error instanceof ClosedError) return new Problem("unavailable", "This server is shutting down.", again);
+  const retryExtras = { retryAfterS: MIN_RETRY_AFTER_S, cause: error };
+  const lostMessage = "The request lost its lock before completing and may or may not have taken effect.";
+  if (error.code === "lost") return new Problem("lost", lostMessage, retryExtras);
+  if (error instanceof ClosedError)
+    return new Problem("unavailable", "This server is shutting down.", retryExtras);
   if (error.code !== "unavailable") return error;
-  return new Problem("unavailable", "The lock store could not be reached in time.", again);
+  return new Problem("unavailable", "The lock store could not be reached in time.", retryExtras);
 }
 
 /** Returns an empty response, with nginx's 499 status, if the client disconnected while waiting. */
-export function responseToDisconnected(
+export function responseIfDisconnected(
   { signal }: Pick<Request, "signal">,
   error: unknown,
 ): Response | undefined {

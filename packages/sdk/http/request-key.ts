@@ -33,7 +33,7 @@ export async function onceKeyOfRequest(caller: string | number, key: string | nu
 }
 
 /** The nesting depths to try, since an app, a router, and a route can each have a wrapper. */
-const DEPTHS = [0, 1, 2];
+const NESTING_DEPTHS = [0, 1, 2];
 
 /**
  * Returns the `once` keys that a manually entered caller and key could refer to. There are several, because the input
@@ -42,8 +42,10 @@ const DEPTHS = [0, 1, 2];
 export async function possibleOnceKeys(caller: string, key: string): Promise<string[]> {
   const callers = String(Number(caller)) === caller ? [caller, Number(caller)] : [caller];
   const keys = [...new Set([key, readAsHeader(key)])];
-  const hashes = await Promise.all(callers.flatMap((one) => keys.map((each) => hashRequest(one, each))));
-  return hashes.flatMap((hash) => DEPTHS.map((depth) => onceKeyOf(hash, depth)));
+  const hashes = await Promise.all(
+    callers.flatMap((callerId) => keys.map((candidateKey) => hashRequest(callerId, candidateKey))),
+  );
+  return hashes.flatMap((hash) => NESTING_DEPTHS.map((depth) => onceKeyOf(hash, depth)));
 }
 
 function readAsHeader(key: string): string {

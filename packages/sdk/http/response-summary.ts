@@ -1,7 +1,7 @@
 // An outline summarizes a stored response to show what a retry would get. It omits the body and headers, which are
 // private to one customer.
 
-export interface Outline {
+export interface ResponseSummary {
   readonly status: number;
   readonly notKept?: string;
   readonly version?: unknown;
@@ -21,7 +21,7 @@ export function mayBeRequestKey(key: string): boolean {
  * Returns an outline, or `undefined` if the result is neither a `StoredResponse` nor an outline. The key alone isn't
  * enough to tell, because an app may store its own results under similar keys.
  */
-export function outlineOf(key: string, result: string | null): Outline | undefined {
+export function summarizeResponse(key: string, result: string | null): ResponseSummary | undefined {
   if (result === null || !mayBeRequestKey(key)) return undefined;
   const { status, notKept, version, headers, body, redacted } = parseFields(result);
   if (typeof notKept === "string") return { status: Number(status), version, notKept };

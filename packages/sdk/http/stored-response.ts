@@ -1,7 +1,7 @@
 import { fromBase64, toBase64 } from "../runs/results/bytes.ts";
 import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
 import { type Bytes, isStream } from "./bodies.ts";
-import { accepts, decompress } from "./encoding.ts";
+import { acceptsEncoding, decompress } from "./encoding.ts";
 import { Problem } from "./problem.ts";
 import type { RequestHead } from "./request.ts";
 
@@ -27,7 +27,7 @@ export type StoredResponse = {
 );
 
 /** `mayHaveWorked` prevents a corrected request from reusing the key, even if the status asks for a correction. */
-export type Kept = StoredResponse & { readonly mayHaveWorked?: true };
+export type ResponseToStore = StoredResponse & { readonly mayHaveWorked?: true };
 
 const MAX_HEADERS_LENGTH = 32_768;
 const MAX_FIELDS_LENGTH = 1024;
@@ -37,30 +37,30 @@ export function maxStoredLength(maxAnswerBytes: number): number {
   return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_FIELDS_LENGTH;
 }
 
-export interface StoredParts {
+export interface StorageOptions {
   readonly maxAnswerBytes: number;
   /** Headers set by upstream middleware, such as a request ID. The middleware sets them again on replay. */
-  readonly inherited?: Pick<Headers, "get">;
+  readonly inheritedHeaders?: Pick<Headers, "get">;
 }
 
 /**
  * Send the client `unread` instead of the original response, even if it's a stream or too large to store.
  *
- * @param watch - Receives the body if it will be read, and returns the stream to read instead.
+ * @param wrapBody - Receives the body if it will be read, and returns the stream to read instead.
  */
 export async function readResponse(
   response: Response,
-  { maxAnswerBytes, inherited }: StoredParts,
-  watch = (body: ReadableStream<Bytes>) => body,
+  { maxAnswerBytes, inheritedHeaders }: StorageOptions,
+  wrapBody = (body: ReadableStream<Bytes>) => body,
 ): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
   const { status } = response;
   if (isStream(response)) return { stored: { status, notKept: "streamed" }, unread: response };
-  const body = await readUpTo(response.body && watch(response.body), maxAnswerBytes);
+  const body = await readUpTo(response.body && wrapBody(response.body), maxAnswerBytes);
   const tooLarge = { status, notKept: "too-large" } as const;
   if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.
   const unread = new Response(response.body === null ? null : body.whole, response);
-  const headers = headersToStore(response).filter(([name, value]) => inherited?.get(name) !== value);
+  const headers = headersToStore(response).filter(([name, value]) => inheritedHeaders?.get(name) !== value);
   if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH) return { stored: tooLarge, unread };
   return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
@@ -86,52 +86,56 @@ export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted"
 export const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
 
 /** Stored instead of an inner wrapper's response, which may be meant for only some of this key's callers. */
-export function withheld({ status }: { readonly status: number }): Kept {
+export function withheldResponse({ status }: { readonly status: number }): ResponseToStore {
   return { status, notKept: "withheld", mayHaveWorked: true };
 }
 
 /** @throws Problem 409 if the response was not stored. */
-export async function replay(kept: StoredResponse, request: Pick<RequestHead, "headers">): Promise<Response> {
-  const { version = 1 } = kept as { readonly version?: unknown };
+export async function replay(
+  stored: StoredResponse,
+  request: Pick<RequestHead, "headers">,
+): Promise<Response> {
+  const { version = 1 } = stored as { readonly version?: unknown };
   if (version !== 1)
     throw new Problem(
       "answer-not-kept",
       "The request with this key completed, but its response was stored by a newer version of Holdfast and can't be read.",
     );
-  if ("notKept" in kept) {
-    if (kept.notKept === "interrupted")
+  if ("notKept" in stored) {
+    if (stored.notKept === "interrupted")
       throw new Problem(
         "answer-not-kept",
         "The first request with this key was interrupted, so it may or may not have taken effect. It won't be rerun. " +
           "Check whether it took effect, and use a new key if not.",
       );
     // `streamed` is stored when the stream begins, so it doesn't mean the stream finished.
-    if (kept.notKept === "streamed")
+    if (stored.notKept === "streamed")
       throw new Problem(
         "answer-not-kept",
-        `The request with this key got a streamed response with status ${kept.status}, which can't be replayed. ` +
+        `The request with this key got a streamed response with status ${stored.status}, which can't be replayed. ` +
           "The stream may not have finished. Check whether the request took effect.",
       );
-    const why = kept.notKept === "too-large" ? "was too large to store" : "was not stored";
-    const withStatus = kept.status > 0 ? ` with status ${kept.status}` : "";
+    const reason = stored.notKept === "too-large" ? "was too large to store" : "was not stored";
+    const statusPhrase = stored.status > 0 ? ` with status ${stored.status}` : "";
     throw new Problem(
       "answer-not-kept",
-      `The request with this key completed${withStatus}. The response ${why}, so it can't be replayed.`,
+      `The request with this key completed${statusPhrase}. The response ${reason}, so it can't be replayed.`,
     );
   }
-  const { status, text, base64 } = kept;
-  const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
+  const { status, text, base64 } = stored;
+  const headers = new Headers(stored.headers.map(([name, value]) => [name, value]));
   // Legacy builds stored this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
   headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
   const bytes = base64 === undefined ? new TextEncoder().encode(text) : fromBase64(base64);
   const encoding = headers.get("content-encoding")?.toLowerCase();
-  const isUnwanted = encoding !== undefined && !accepts(request.headers.get("accept-encoding"), encoding);
-  const plain = isUnwanted ? await decompress(bytes, encoding) : undefined;
-  if (plain) headers.delete("content-encoding");
+  const needsDecompression =
+    encoding !== undefined && !acceptsEncoding(request.headers.get("accept-encoding"), encoding);
+  const decompressed = needsDecompression ? await decompress(bytes, encoding) : undefined;
+  if (decompressed) headers.delete("content-encoding");
   // Use `null` when there are no bytes, because some servers add a content type to an empty body.
-  const body = bytes.length === 0 ? null : (plain ?? bytes);
+  const body = bytes.length === 0 ? null : (decompressed ?? bytes);
   if (status < 600) return new Response(body, { status, headers });
   // Node's server allows statuses up to 999, but the constructor rejects them.
   return Object.defineProperty(new Response(body, { headers }), "status", { value: status });

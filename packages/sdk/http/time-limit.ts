@@ -9,17 +9,17 @@ export function checkTimeout(timeoutMs: number | undefined): number | undefined 
 }
 
 /** @throws Problem 504 after `timeoutMs`. The work keeps running. */
-export async function withTimeout<T>(timeoutMs: number | undefined, work: Promise<T>): Promise<T> {
-  if (timeoutMs === undefined) return work;
-  const settled = new AbortController();
-  const timeUp = sleep(systemClock, timeoutMs, settled.signal).then(() => {
+export async function withTimeout<T>(timeoutMs: number | undefined, promise: Promise<T>): Promise<T> {
+  if (timeoutMs === undefined) return promise;
+  const timer = new AbortController();
+  const timeout = sleep(systemClock, timeoutMs, timer.signal).then(() => {
     const detail = `The request didn't finish within ${timeoutMs} ms. It is still running and may take effect.`;
     throw new Problem("timeout", detail);
   });
   try {
-    return await Promise.race([work, timeUp]);
+    return await Promise.race([promise, timeout]);
   } finally {
-    settled.abort();
+    timer.abort();
   }
 }
 
@@ -27,15 +27,15 @@ export async function withTimeout<T>(timeoutMs: number | undefined, work: Promis
 const STORE_WAIT_MS = 700;
 
 /** Waits briefly for the work to settle, without canceling it. */
-export async function briefly(work: Promise<unknown>): Promise<void> {
-  await raceTimeout(systemClock, STORE_WAIT_MS, work, undefined).catch(() => {});
+export async function waitBriefly(promise: Promise<unknown>): Promise<void> {
+  await raceTimeout(systemClock, STORE_WAIT_MS, promise, undefined).catch(() => {});
 }
 
 /** If a body is still incomplete after this long, treat it as a stream, which must reach the client incrementally. */
-const COLLECT_MS = 50;
+const BUFFER_WINDOW_MS = 50;
 
 /** Resolves when a started response can't be buffered any longer. */
-export async function afterCollecting(begun: Promise<unknown>): Promise<void> {
-  await begun;
-  await sleep(systemClock, COLLECT_MS);
+export async function afterBufferWindow(responseStarted: Promise<unknown>): Promise<void> {
+  await responseStarted;
+  await sleep(systemClock, BUFFER_WINDOW_MS);
 }

@@ -41,7 +41,7 @@ export async function inspectKey(
   key: string,
   { withResult = false } = {},
 ): Promise<KeyReport | undefined> {
-  const record = await read(commands, key, withResult, {});
+  const record = await readRecord(commands, key, withResult, {});
   const state = record ? stateOf(record) : "free";
   if (!record || state === "free") return undefined;
   const { attempt, startedAt, endedAt, error, once } = record;
@@ -76,7 +76,7 @@ export function canBeKey(text: string): boolean {
 /** Only `forgotten` clears the key. `changed` means it ran again after the given attempt. */
 export type ForgetResult = "forgotten" | "free" | "running" | "changed";
 
-export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, string>> = {
+export const NOT_FORGOTTEN_MESSAGES: Readonly<Record<Exclude<ForgetResult, "forgotten">, string>> = {
   free: "Nothing is stored for this key.",
   running:
     "A call with this key is running, so nothing was cleared. A crashed call counts as running until its lockAtMostForMs has passed.",
@@ -96,15 +96,15 @@ export async function forgetKey(
   options: RunOptions,
 ): Promise<ForgetResult> {
   const { once: key, fence } = request;
-  const before = await read(commands, key, false, options);
+  const before = await readRecord(commands, key, false, options);
   if (!before || before.state === "idle") return "free";
   if (await commands.forget?.(request, options)) return "forgotten";
-  const after = await read(commands, key, false, options);
+  const after = await readRecord(commands, key, false, options);
   const fenceMatches = fence === undefined || after?.once?.fence === fence;
   return fenceMatches || after?.state === "running" ? "running" : "changed";
 }
 
-async function read(
+async function readRecord(
   commands: Pick<CronCommands, "look">,
   key: string,
   results: boolean,

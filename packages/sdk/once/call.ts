@@ -1,13 +1,13 @@
 import { hasCode } from "../core/errors.ts";
-import { releaseAfterWork } from "../core/lease/held-lease.ts";
+import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../runs/attempt/start.ts";
 import type { TaskContext } from "../runs/context.ts";
-import { recreateThrow, toThrownAnswer } from "../runs/results/thrown-success.ts";
-import type { Succeeded } from "./commands/once-commands.ts";
+import { recreateThrow, toThrownResponse } from "../runs/results/thrown-success.ts";
+import type { SucceededReply } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import type { OncePlan } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome.ts";
-import type { Busy, Start, TryStart } from "./requests.ts";
+import type { Busy, StartResult, TryStart } from "./requests.ts";
 import { runOnce } from "./run.ts";
 import { decode } from "./stored-result.ts";
 import type { Wait } from "./wait.ts";
@@ -25,7 +25,7 @@ export async function callOnce<T>(
       try {
         return await runOnce(context, plan, start, fn);
       } finally {
-        await releaseAfterWork(start.lease);
+        await releaseAfterCallback(start.lease);
       }
     case "succeeded":
       return replayOutcome(plan, start);
@@ -43,14 +43,14 @@ export async function callOnce<T>(
   }
 }
 
-function replayOutcome<T>(plan: OncePlan<T>, stored: Succeeded): OnceOutcome<T> {
+function replayOutcome<T>(plan: OncePlan<T>, stored: SucceededReply): OnceOutcome<T> {
   const decoded = decode<T>(stored);
   if (!("thrown" in decoded)) return { outcome: "remembered", ...decoded };
-  plan.rethrow?.(toThrownAnswer(decoded.thrown));
+  plan.rethrow?.(toThrownResponse(decoded.thrown));
   throw recreateThrow(decoded.thrown);
 }
 
-async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Promise<Start> {
+async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Promise<StartResult> {
   let busy: Busy | undefined;
   let awaitedAttempt = 0;
   let staleLeases = 0;

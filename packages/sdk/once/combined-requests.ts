@@ -1,7 +1,7 @@
 import { elapsedMs, instant } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import type { Lease } from "../core/index.ts";
-import { releaseAfterWork } from "../core/lease/held-lease.ts";
+import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined-requests.ts";
 import { type Finish, finishCommand } from "../runs/attempt/record.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";
@@ -26,9 +26,9 @@ export function startCombined(
   const retryOptions = startRetryWindow(clock, plan);
 
   function combinedFinish(lease: Lease, attempt: number, beganAt: number): Finish {
-    const began = instant(clock);
+    const startInstant = instant(clock);
     return finishWithRelease(lease, finishCommand(context, plan, lease.fence, 1), (record, ...release) => {
-      const endedAt = beganAt + Math.round(elapsedMs(clock, began));
+      const endedAt = beganAt + Math.round(elapsedMs(clock, startInstant));
       return commands.finishAndRelease({ task, keepForMs, attempt, endedAt, ...record }, ...release);
     });
   }
@@ -49,7 +49,7 @@ export function startCombined(
       withdrawStart: (options) => commands.withdrawStart(call, options),
     });
     if (work.state !== "began") {
-      if (lease) await releaseAfterWork(lease);
+      if (lease) await releaseAfterCallback(lease);
       return work.state === "busy"
         ? { ...work, freeInMs: holder.freeInMs, heldForMs: holder.heldForMs }
         : work;

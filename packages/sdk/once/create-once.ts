@@ -18,7 +18,7 @@ import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } fro
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
 import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
-import { createWaits } from "./wait.ts";
+import { createWaitFactory } from "./wait.ts";
 
 /** Options for `createOnce`. */
 export interface CreateOnceOptions extends StoreContextOptions {}
@@ -86,8 +86,8 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
 
 function buildOnce(context: TaskContext): Once & Closable {
   const { clock, commands } = context;
-  const { createTryStart, requestsPerTry } = chooseRequests(context);
-  const createWait = createWaits(clock, commands.subscribe, requestsPerTry);
+  const { createTryStart, requestsPerTry } = chooseRequestStrategy(context);
+  const createWait = createWaitFactory(clock, commands.subscribe, requestsPerTry);
 
   async function once<T>(
     key: string,
@@ -95,8 +95,8 @@ function buildOnce(context: TaskContext): Once & Closable {
     options: Partial<SkippingOnceOptions<T>> = {},
   ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
-    return runCall(context, parseOnce(key, options), fn, (plan, work) =>
-      callOnce(context, plan, createTryStart(plan), createWait(plan), work),
+    return runCall(context, parseOnce(key, options), fn, (plan, callback) =>
+      callOnce(context, plan, createTryStart(plan), createWait(plan), callback),
     );
   }
 
@@ -110,7 +110,7 @@ function buildOnce(context: TaskContext): Once & Closable {
   return Object.assign(once, methods) as Once & Closable;
 }
 
-function chooseRequests(context: TaskContext) {
+function chooseRequestStrategy(context: TaskContext) {
   const database = combinedDatabase(context);
   if (!database) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);

@@ -1,14 +1,14 @@
 import { redactSecrets } from "../runs/attempt/redact.ts";
 import { decodeResult, type StoredResult } from "../runs/results/result.ts";
-import type { Failed } from "./commands/once-commands.ts";
+import type { FailedReply } from "./commands/once-commands.ts";
 
 // A failed attempt stores its error as a string that every version can read. Details go in the result field, where
 // legacy builds don't look. Other error fields aren't stored, because they often contain the request and its secrets.
 
-const FIELDS = ["name", "message", "code", "status", "statusCode"];
+const ERROR_FIELDS = ["name", "message", "code", "status", "statusCode"];
 const MAX_FIELD_LENGTH = 4096;
 
-interface Details {
+interface FailureDetails {
   /** Set if the function returned a rejection or failure response. */
   readonly response?: StoredResult;
 }
@@ -25,12 +25,12 @@ export function serializeError(error: unknown): string | null {
 export function serializeResponse(response: Response, { json, types }: StoredResult): string | null {
   return json === null
     ? serializeError(response)
-    : JSON.stringify({ response: { json, types } } satisfies Details);
+    : JSON.stringify({ response: { json, types } } satisfies FailureDetails);
 }
 
 function pickFields(error: unknown): Record<string, string | number> {
   const fields: Record<string, string | number> = {};
-  for (const name of FIELDS) {
+  for (const name of ERROR_FIELDS) {
     const value: unknown = Object(error)[name];
     if (typeof value === "string") fields[name] = redactSecrets(value).slice(0, MAX_FIELD_LENGTH);
     if (typeof value === "number") fields[name] = value;
@@ -38,8 +38,8 @@ function pickFields(error: unknown): Record<string, string | number> {
   return fields;
 }
 
-export function recreateFailure({ error, details: json }: Failed): Error | Response {
-  const details = (decodeResult(json) ?? {}) as Details;
+export function recreateFailure({ error, details: json }: FailedReply): Error | Response {
+  const details = (decodeResult(json) ?? {}) as FailureDetails;
   if (details.response) return decodeResult(details.response.json, details.response.types) as Response;
   const [, name = "Error", message = error] = /^(\w+): (.*)$/s.exec(error) ?? [];
   const fields = { name, message, ...pickFields(details) };

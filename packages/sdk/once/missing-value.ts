@@ -17,14 +17,14 @@ const EMAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
  */
 export function findMissingValues(text: string): string[] {
   if (!MARKERS.some((marker) => text.includes(marker))) return [];
-  const words = text.replace(EMAIL_ADDRESS, withoutSurname).match(MISSING_VALUE) ?? [];
-  return words.map((word) => word.replace(/ \w+/, " …"));
+  const matches = text.replace(EMAIL_ADDRESS, maskNullSurname).match(MISSING_VALUE) ?? [];
+  return matches.map((match) => match.replace(/ \w+/, " …"));
 }
 
 /**
  * Masks "null" in an email address, because Null is also a surname (`john.null@example.com`). If "null" is the entire
  * local part or domain, it isn't masked and still counts as a missing value.
  */
-function withoutSurname(address: string): string {
+function maskNullSurname(address: string): string {
   return /^null@|@null$/.test(address) ? address : address.replaceAll("null", "name");
 }

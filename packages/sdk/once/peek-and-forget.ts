@@ -1,12 +1,12 @@
 import { randomToken } from "../core/commands/target.ts";
-import { HoldfastError, invalid, withLock } from "../core/errors.ts";
+import { HoldfastError, invalid, withLockNames } from "../core/errors.ts";
 import { checkKnown } from "../core/validate.ts";
 import { taskLock } from "../runs/commands/keys.ts";
 import type { OnceDetails, TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
-import { toThrownAnswer } from "../runs/results/thrown-success.ts";
+import { toThrownResponse } from "../runs/results/thrown-success.ts";
 import { checkFunction } from "../runs/validate.ts";
-import type { Succeeded } from "./commands/once-commands.ts";
+import type { SucceededReply } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import { stateOf } from "./key-state.ts";
 import { checkKey } from "./options.ts";
@@ -23,7 +23,7 @@ export interface ForgetOptions<T = unknown> {
 }
 
 export async function peek<T>(context: TaskContext, key: string): Promise<OnceState<T>> {
-  return toOnceState(await read(context, checkKey(key)));
+  return toOnceState(await readRecord(context, checkKey(key)));
 }
 
 export async function forget<T>(
@@ -38,7 +38,7 @@ export async function forget<T>(
   if (!commands.forget) throw invalid("once.forget needs backend.commands.forget.");
   if (!onlyIf) return withKeyInErrors(key, commands.forget(params, {}));
 
-  const record = await read(context, key);
+  const record = await readRecord(context, key);
   const current = toOnceState<T>(record);
   if (!record || current.state !== "remembered") return current.state !== "running";
   if (current.thrown || current.resultDropped !== undefined) return false;
@@ -49,7 +49,7 @@ export async function forget<T>(
   return withKeyInErrors(key, commands.forget({ ...params, fence: detailsOf(record).fence }, {}));
 }
 
-async function read({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
+async function readRecord({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
   const { records } = await withKeyInErrors(
     key,
     commands.look({ tasks: [{ once: key }], results: true }, {}),
@@ -65,10 +65,13 @@ function toOnceState<T>(record: TaskRecord | null): OnceState<T> {
   if (state !== "remembered") return { state };
   const decoded = decode<T>(asSucceeded(record, detailsOf(record)));
   if (!("thrown" in decoded)) return { state, ...decoded };
-  return { state, result: undefined as T, thrown: toThrownAnswer(decoded.thrown) };
+  return { state, result: undefined as T, thrown: toThrownResponse(decoded.thrown) };
 }
 
-export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }: OnceDetails): Succeeded {
+export function asSucceeded(
+  { result, remembered }: TaskRecord,
+  { resultTypes }: OnceDetails,
+): SucceededReply {
   return { state: "succeeded", result, remembered, ...(resultTypes !== undefined && { resultTypes }) };
 }
 
@@ -79,5 +82,5 @@ function detailsOf({ once }: TaskRecord): OnceDetails {
 }
 
 function withKeyInErrors<T>(key: string, request: Promise<T>): Promise<T> {
-  return request.catch((error: unknown) => Promise.reject(withLock(error, [taskLock({ once: key })])));
+  return request.catch((error: unknown) => Promise.reject(withLockNames(error, [taskLock({ once: key })])));
 }

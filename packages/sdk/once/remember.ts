@@ -1,8 +1,8 @@
 import {
-  freesKey,
   isResponse,
   isUnsuccessfulResponse,
   type Remember,
+  shouldReleaseKey,
 } from "../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../runs/results/thrown-success.ts";
 
@@ -11,7 +11,9 @@ import { asThrownSuccess } from "../runs/results/thrown-success.ts";
 
 /** Whether the function returned a response that lets the next call run again. */
 export function isFailedResponse(value: unknown, remember: Remember | undefined): value is Response {
-  return remember ? isResponse(value) && freesKey(value, { remember }) : isUnsuccessfulResponse(value);
+  return remember
+    ? isResponse(value) && shouldReleaseKey(value, { remember })
+    : isUnsuccessfulResponse(value);
 }
 
 /**
@@ -32,5 +34,5 @@ export function classifyThrown(thrown: unknown, remember: Remember | undefined):
   const stored = remember && asThrownSuccess(thrown)?.stored;
   if (!stored) return thrown;
   const head = isResponse(thrown) ? thrown : { status: stored.status, headers: new Headers() };
-  return freesKey(head, { remember }) ? new FailedThrow(thrown, stored.status) : thrown;
+  return shouldReleaseKey(head, { remember }) ? new FailedThrow(thrown, stored.status) : thrown;
 }

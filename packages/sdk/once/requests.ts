@@ -1,5 +1,5 @@
 import type { StartedAttempt } from "../runs/attempt/attempt.ts";
-import type { Failed, Succeeded } from "./commands/once-commands.ts";
+import type { FailedReply, SucceededReply } from "./commands/once-commands.ts";
 
 /** Another call holds the key's lock. */
 export interface Busy {
@@ -13,12 +13,12 @@ export interface Busy {
   readonly heldForMs: number;
 }
 
-export type Start =
+export type StartResult =
   | (StartedAttempt & { readonly state: "began" })
-  | Succeeded
+  | SucceededReply
   | Busy
   /** The awaited attempt, or a later one, failed. */
-  | Failed
+  | FailedReply
   | { readonly state: "mismatch" | "stale" };
 
 /**
@@ -26,4 +26,4 @@ export type Start =
  *
  * @param awaitedAttempt - The attempt this call waited for, or 0 for none. See `OncePlan.acceptsShared`.
  */
-export type TryStart = (awaitedAttempt: number) => Promise<Start>;
+export type TryStart = (awaitedAttempt: number) => Promise<StartResult>;

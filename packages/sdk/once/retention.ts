@@ -5,7 +5,7 @@ import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/validate.ts";
 export interface Retention {
   readonly keepForMs: number;
   /** Set if the `keepForMs` callback didn't return a duration. Thrown after the result is stored. */
-  readonly mistake?: HoldfastError;
+  readonly callbackError?: HoldfastError;
 }
 
 export interface RetentionRule<T> {
@@ -19,16 +19,16 @@ export interface RetentionRule<T> {
 }
 
 /** @throws HoldfastError `invalid-argument` if the duration is out of range. */
-export function parseRetention<T>(keep: number | ((result: T) => number) = DAY_MS): RetentionRule<T> {
-  if (typeof keep === "function")
+export function parseRetention<T>(keepFor: number | ((result: T) => number) = DAY_MS): RetentionRule<T> {
+  if (typeof keepFor === "function")
     return {
-      of: (result) => computeRetention(keep, result),
+      of: (result) => computeRetention(keepFor, result),
       withoutResultMs: DAY_MS,
       recordMs: DAY_MS,
       mayBeZero: true,
     };
   const { min, max } = TASK_LIMITS.keepForMs;
-  const keepForMs = keep === 0 ? 0 : checkMs("keepForMs", keep, min, max, " (or 0 to store nothing)");
+  const keepForMs = keepFor === 0 ? 0 : checkMs("keepForMs", keepFor, min, max, " (or 0 to store nothing)");
   return {
     of: () => ({ keepForMs }),
     withoutResultMs: keepForMs,
@@ -37,11 +37,11 @@ export function parseRetention<T>(keep: number | ((result: T) => number) = DAY_M
   };
 }
 
-function computeRetention<T>(keep: (result: T) => number, result: T): Retention {
+function computeRetention<T>(keepFor: (result: T) => number, result: T): Retention {
   const { min, max } = TASK_LIMITS.keepForMs;
   let ms: unknown;
   try {
-    ms = keep(result);
+    ms = keepFor(result);
   } catch (cause) {
     return fallbackRetention("threw an error", { cause });
   }
@@ -54,9 +54,9 @@ function computeRetention<T>(keep: (result: T) => number, result: T): Retention 
  * Used when the `keepForMs` callback fails. The result is still kept, because the caller's retry would otherwise repeat
  * completed work.
  */
-function fallbackRetention(what: string, options: { readonly cause?: unknown } = {}): Retention {
+function fallbackRetention(problem: string, options: { readonly cause?: unknown } = {}): Retention {
   const message =
-    `keepForMs ${what}: it must return a number of milliseconds for every result. Your function ran, and later ` +
+    `keepForMs ${problem}: it must return a number of milliseconds for every result. Your function ran, and later ` +
     "calls get its result for 24 hours or until you call once.forget.";
-  return { keepForMs: DAY_MS, mistake: new HoldfastError("invalid-argument", message, options) };
+  return { keepForMs: DAY_MS, callbackError: new HoldfastError("invalid-argument", message, options) };
 }

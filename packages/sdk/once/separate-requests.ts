@@ -1,6 +1,6 @@
 import { hasCode } from "../core/errors.ts";
 import { type Lease, LockTimeoutError } from "../core/index.ts";
-import { releaseAfterWork } from "../core/lease/held-lease.ts";
+import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import {
   createStartRequests,
   leaseOptions,
@@ -10,10 +10,10 @@ import {
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
 import { fingerprintsDiffer } from "../runs/validate.ts";
-import type { Failed, Succeeded } from "./commands/once-commands.ts";
+import type { FailedReply, SucceededReply } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
 import { asSucceeded } from "./peek-and-forget.ts";
-import type { Start, TryStart } from "./requests.ts";
+import type { StartResult, TryStart } from "./requests.ts";
 
 /** Maximum requests per try: check the key, read the record, and acquire. */
 export const SEPARATE_REQUESTS_PER_TRY = 3;
@@ -38,17 +38,18 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     }
   }
 
-  async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<Start> {
-    let start: Start | undefined;
+  async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<StartResult> {
+    let start: StartResult | undefined;
     try {
       // The awaited attempt may have finished and released the lock just after the last read.
-      const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
+      const shared =
+        awaitedAttempt > 0 ? findSharedOutcome(plan, await readRecord(), awaitedAttempt) : undefined;
       if (shared) return shared;
       const reply = await requests.begin(lease, 1, false);
       start = reply.state === "began" ? reply : toFinalStart(reply);
       return start;
     } finally {
-      if (start?.state !== "began") await releaseAfterWork(lease);
+      if (start?.state !== "began") await releaseAfterCallback(lease);
     }
   }
 
@@ -61,10 +62,10 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     // be held.
     const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
     let record = readsFirst ? await readRecord() : null;
-    const shared = findShared(plan, record, awaitedAttempt);
+    const shared = findSharedOutcome(plan, record, awaitedAttempt);
     if (shared) return shared;
     const options = { ...leaseOptions(plan, requests.retryOptions()), waitMs: 0 };
-    const lease = await locks.acquire(plan.lockName, options).catch(asBusy);
+    const lease = await locks.acquire(plan.lockName, options).catch(catchLockTimeout);
     if (!(lease instanceof LockTimeoutError)) return beginWithLease(lease, awaitedAttempt);
     if (needsRecord && !readsFirst) record = await readRecord();
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
@@ -72,7 +73,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   };
 }
 
-function asBusy(error: unknown): LockTimeoutError {
+function catchLockTimeout(error: unknown): LockTimeoutError {
   if (error instanceof LockTimeoutError) return error;
   throw error;
 }
@@ -81,11 +82,11 @@ function asBusy(error: unknown): LockTimeoutError {
  * Finds the outcome that the awaited attempt, or a later one, shared with waiters. That outcome stays in the record
  * even after the next attempt starts.
  */
-function findShared(
+function findSharedOutcome(
   plan: OncePlan,
   record: TaskRecord | null,
   awaitedAttempt: number,
-): Succeeded | Failed | undefined {
+): SucceededReply | FailedReply | undefined {
   if (!record || awaitedAttempt === 0) return undefined;
   const { state, attempt, error, once } = record;
   if (once?.shared) {
@@ -99,7 +100,7 @@ function findShared(
   return hasFailed ? { state: "failed", error, details: record.result } : undefined;
 }
 
-function toFinalStart(rejection: StartRejection): Start {
+function toFinalStart(rejection: StartRejection): StartResult {
   if (rejection.state === "succeeded") return rejection;
   if (rejection.state === "mismatch" || rejection.state === "stale") return { state: rejection.state };
   throw unknownStateError();

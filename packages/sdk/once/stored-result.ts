@@ -2,7 +2,7 @@ import { FULL_CODECS } from "../runs/results/codecs.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult, encodeResult, type StoredResult, unstorableResult } from "../runs/results/result.ts";
 import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
-import type { Succeeded } from "./commands/once-commands.ts";
+import type { SucceededReply } from "./commands/once-commands.ts";
 import { copyResponse } from "./response.ts";
 
 // Legacy builds may run alongside this one, so results use the legacy format when possible. A result that needs newer
@@ -14,7 +14,7 @@ export interface EncodedResult extends StoredResult {
 }
 
 /** Stored in the types field to mark the result as a thrown redirect or 404. */
-const THROWN = '"thrown"';
+const THROWN_MARKER = '"thrown"';
 
 /** Never rejects, because the work is already done regardless of what it returned. */
 export async function encode(
@@ -23,19 +23,19 @@ export async function encode(
   signal: AbortSignal,
 ): Promise<EncodedResult> {
   if (isResponse(result)) {
-    const encodeRead = (read: unknown) => encodeFull(read, maxLength);
-    return copyResponse(result, maxLength, signal).then(encodeRead, unstorableResult);
+    const encodeBuffered = (buffered: unknown) => encodeWithFullCodecs(buffered, maxLength);
+    return copyResponse(result, maxLength, signal).then(encodeBuffered, unstorableResult);
   }
   const stored = encodeResult(result, maxLength);
-  return stored.refusal === undefined ? stored : encodeFull(result, maxLength);
+  return stored.dropReason === undefined ? stored : encodeWithFullCodecs(result, maxLength);
 }
 
-function encodeFull(result: unknown, maxLength: number): EncodedResult {
+function encodeWithFullCodecs(result: unknown, maxLength: number): EncodedResult {
   return { ...encodeResult(result, maxLength, FULL_CODECS), needsFullCodecs: true };
 }
 
 export function encodeThrown({ stored }: ThrownSuccess): EncodedResult {
-  return { json: JSON.stringify(stored), types: THROWN };
+  return { json: JSON.stringify(stored), types: THROWN_MARKER };
 }
 
 export type Decoded<T> =
@@ -43,8 +43,8 @@ export type Decoded<T> =
   | { readonly thrown: StoredThrow };
 
 /** @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record. */
-export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
-  if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };
+export function decode<T>({ result, resultTypes, remembered }: SucceededReply): Decoded<T> {
+  if (resultTypes === THROWN_MARKER) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)
     return { result: undefined as T, resultDropped: "it was too large or not serializable" };
   return { result: decodeResult(result, resultTypes) as T };

@@ -1,7 +1,7 @@
 import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import { LockTimeoutError } from "../core/index.ts";
-import { WakeUps } from "../core/queue/wake-up-stream.ts";
+import { WakeUpStream } from "../core/queue/wake-up-stream.ts";
 import { perRequest } from "../core/request-scope.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import { onceChannel } from "../runs/commands/keys.ts";
@@ -28,15 +28,15 @@ const STREAM_GRACE_MS = 500;
  * Poll delays when no notification is expected. `maxMs` is below the shortest time that a record is kept (1 second), so
  * a result doesn't expire between polls.
  */
-const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
+const POLLING_BACKOFF = { firstMs: 50, factor: 1.5, maxMs: 800 };
 /**
  * Poll delays while listening for notifications. Polling continues because a notification can be lost, and legacy
  * builds don't send any.
  */
-const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
+const LISTENING_BACKOFF = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
 /** `requestsPerTry` is the number of requests that each try counts toward `maxRequests`. */
-export function createWaits(
+export function createWaitFactory(
   clock: Clock,
   subscribe: Subscribe | undefined,
   requestsPerTry: number,
@@ -47,8 +47,8 @@ export function createWaits(
 
 function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: number): Wait {
   const { lockName, waitMs, signal } = plan;
-  const started = instant(clock);
-  const remainingMs = () => waitMs - elapsedMs(clock, started);
+  const startInstant = instant(clock);
+  const remainingMs = () => waitMs - elapsedMs(clock, startInstant);
   let triesLeft = maxTries;
   const isOver = () => remainingMs() <= 0 || triesLeft <= 0;
   let listener: Listener | undefined;
@@ -58,14 +58,17 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   let polls = 0;
   let notifications = 0;
 
-  function backoffMs({ firstMs, factor, maxMs }: typeof POLLING, step: number): number {
+  function backoffMs({ firstMs, factor, maxMs }: typeof POLLING_BACKOFF, step: number): number {
     return Math.min(firstMs * factor ** step, maxMs) * (0.75 + randomFraction(clock) / 4);
   }
 
   function pollDelayMs({ isRunning, freeInMs }: Busy): number {
-    const intervalMs = backoffMs(wasListening && isRunning ? LISTENING : POLLING, polls++);
+    const intervalMs = backoffMs(wasListening && isRunning ? LISTENING_BACKOFF : POLLING_BACKOFF, polls++);
     // Spread a limited number of tries over the whole wait.
-    return Math.max(Math.min(intervalMs, Math.max(freeInMs + 1, POLLING.firstMs)), remainingMs() / triesLeft);
+    return Math.max(
+      Math.min(intervalMs, Math.max(freeInMs + 1, POLLING_BACKOFF.firstMs)),
+      remainingMs() / triesLeft,
+    );
   }
 
   /**
@@ -74,7 +77,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
    * polling rate.
    */
   async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
-    const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING, notifications - 1), ms);
+    const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING_BACKOFF, notifications - 1), ms);
     if (throttleMs > 0) await sleep(clock, throttleMs, signal);
     if (!(await inbox.next(ms - throttleMs, signal))) return;
     while (await inbox.next(0, signal)) {
@@ -92,7 +95,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
         throw new LockTimeoutError(
           lockName,
           {
-            waitedMs: elapsedMs(clock, started),
+            waitedMs: elapsedMs(clock, startInstant),
             heldForMs: busy.heldForMs,
             freeInMs: busy.freeInMs,
             position: 0,
@@ -117,8 +120,8 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
 }
 
 interface Listener {
-  readonly wakeUps: WakeUps;
-  readonly inbox: ReturnType<WakeUps["listen"]>;
+  readonly wakeUps: WakeUpStream;
+  readonly inbox: ReturnType<WakeUpStream["listen"]>;
   close(): void;
 }
 
@@ -128,11 +131,11 @@ interface Streams {
 
 /** A client's calls share one event stream per key. */
 function createStreams(clock: Clock, subscribe: Subscribe | undefined): Streams {
-  const byName = new Map<string, { readonly wakeUps: WakeUps; listeners: number }>();
+  const byName = new Map<string, { readonly wakeUps: WakeUpStream; listeners: number }>();
   return {
     listen(lockName) {
       const stream = byName.get(lockName) ?? {
-        wakeUps: new WakeUps(clock, subscribe, onceChannel(lockName)),
+        wakeUps: new WakeUpStream(clock, subscribe, onceChannel(lockName)),
         listeners: 0,
       };
       byName.set(lockName, stream);

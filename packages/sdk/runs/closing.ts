@@ -1,5 +1,5 @@
-import type { Background } from "../core/background.ts";
-import { Closing } from "../core/calls/closing.ts";
+import type { RunInBackground } from "../core/background.ts";
+import { CloseController } from "../core/calls/closing.ts";
 import { closeDeadline, endLeases, waitWhile } from "../core/calls/shutdown.ts";
 import type { Clock } from "../core/clock.ts";
 import { HoldfastError } from "../core/errors.ts";
@@ -41,7 +41,7 @@ export class ClosedError extends HoldfastError {
 
 /** Tracks a `once` or cron client's in-flight work for shutdown. */
 export interface OpenRuns {
-  readonly closing: Closing;
+  readonly closing: CloseController;
   /** Makes `close()` wait for a call or background task. Returns a function to call when it finishes. */
   begin(): () => void;
   /** Makes `close()` end a run's lease. */
@@ -53,36 +53,36 @@ export interface OpenRuns {
  * `undefined`, `close()` ends only the leases of this client's runs.
  */
 export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
-  const current = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
+  const getState = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
   const managers = new WeakMap<LeaseState, LeaseManager>();
 
-  async function windDown(until: AbortSignal | undefined): Promise<void> {
-    const open = current();
-    const finishBy = closeDeadline(clock, until);
+  async function shutDown(until: AbortSignal | undefined): Promise<void> {
+    const inFlight = getState();
+    const deadline = closeDeadline(clock, until);
     const release = (lease: LeaseState) => releaseLater(managers.get(lease) as LeaseManager, lease);
     try {
-      await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
+      await (ownLocks?.close({ until }) ?? endLeases(clock, deadline, inFlight.leases, release));
     } finally {
       // Wait for requests that withdraw attempts whose functions never ran. Otherwise, the next process would mistake
       // those attempts for crashes.
       await waitWhile(
         clock,
-        () => finishBy() + RELEASE_WAIT_MS,
-        () => open.count > 0,
+        () => deadline() + RELEASE_WAIT_MS,
+        () => inFlight.count > 0,
       );
     }
   }
 
   return {
-    closing: new Closing(() => new ClosedError(apiName), windDown),
+    closing: new CloseController(() => new ClosedError(apiName), shutDown),
     begin() {
-      const open = current();
-      open.count++;
-      return () => void open.count--;
+      const inFlight = getState();
+      inFlight.count++;
+      return () => void inFlight.count--;
     },
     addLease(lease) {
       if (ownLocks || !isHeldLease(lease)) return;
-      const { leases } = current();
+      const { leases } = getState();
       const { leaseState: state, keeper: manager } = lease;
       managers.set(state, manager);
       leases.add(state);
@@ -91,6 +91,6 @@ export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable
   };
 }
 
-export function awaitedOnClose(open: OpenRuns, background: Background): Background {
-  return (work, options) => background(work.finally(open.begin()), options);
+export function trackBackgroundWork(openRuns: OpenRuns, background: RunInBackground): RunInBackground {
+  return (promise, options) => background(promise.finally(openRuns.begin()), options);
 }

@@ -7,9 +7,9 @@ import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
 import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
-import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
+import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
 import { checkKnown } from "../core/validate.ts";
-import { awaitedOnClose, type Closable, createOpenRuns, type OpenRuns } from "./closing.ts";
+import { type Closable, createOpenRuns, type OpenRuns, trackBackgroundWork } from "./closing.ts";
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./validate.ts";
@@ -109,24 +109,33 @@ export function createStoreContext<Commands extends TaskCommands>(
     namespace: namespaceOption,
     locks,
     clock = defaultClock(store),
-    ...others
-  } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${apiName} option`);
-  const rest = { ...others, clock };
+    ...otherOptions
+  } = checkKnown(
+    options,
+    [...STORE_OPTION_NAMES, "namespace", "locks", ...CLIENT_OPTIONS],
+    `${apiName} option`,
+  );
+  const clientOptions = { ...otherOptions, clock };
   checkKeepsValues(apiName, store);
   // Without `store`, records would go to the default store, which may not be the database that `locks` uses.
   if (locks !== undefined && !("store" in options))
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(apiName, store, namespaceOption);
   const commands = namespace.bind((name) => createCommands(store, name, locks));
-  if (locks !== undefined) return createContext(apiName, { commands, locks }, rest);
-  const { host: _, ...lockOptions } = rest;
+  if (locks !== undefined) return createContext(apiName, { commands, locks }, clientOptions);
+  const { host: _, ...lockOptions } = clientOptions;
   const mutexes = createTaskMutexes(apiName, { store, namespace: namespaceOption, ...lockOptions });
   const inspect = async (name: string) => {
     const [state] = await inspectLocks(store, namespace.current(), [name], {});
     return state as LockState;
   };
-  const context = createContext(apiName, { commands, locks: { ...mutexes, inspect } }, rest, mutexes);
-  return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
+  const context = createContext(
+    apiName,
+    { commands, locks: { ...mutexes, inspect } },
+    clientOptions,
+    mutexes,
+  );
+  return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(clientOptions.onEvent) } };
 }
 
 export function backendContext(apiName: string, backend: CronBackend, options: CronClientOptions): Context {
@@ -143,8 +152,8 @@ function createContext<Commands>(
   checkClock(clock);
   checkFunction("onEvent", onEvent);
   checkFunction("waitUntil", waitUntil);
-  for (const [name, part] of Object.entries({ commands, locks }))
-    if (typeof part !== "object" || part === null) throw invalid(`backend.${name} must be an object.`);
+  for (const [name, value] of Object.entries({ commands, locks }))
+    if (typeof value !== "object" || value === null) throw invalid(`backend.${name} must be an object.`);
   if (host !== undefined) checkText("host", host, TASK_LIMITS.hostLength);
   const open = createOpenRuns(apiName, clock, ownLocks);
   return {
@@ -153,7 +162,7 @@ function createContext<Commands>(
     clock,
     host: host ?? null,
     emit: (event) => notify(onEvent, event),
-    background: awaitedOnClose(open, createBackground(apiName, waitUntil)),
+    background: trackBackgroundWork(open, createBackground(apiName, waitUntil)),
     open,
   };
 }

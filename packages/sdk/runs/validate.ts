@@ -28,9 +28,9 @@ export const TASK_LIMITS = {
 } as const;
 
 /** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `max` UTF-16 code units. */
-export function checkText(what: string, value: unknown, max: number): string {
+export function checkText(label: string, value: unknown, max: number): string {
   if (typeof value !== "string" || value.length === 0 || value.length > max)
-    throw invalid(`${what} must be a string of 1 to ${max} UTF-16 code units.`);
+    throw invalid(`${label} must be a string of 1 to ${max} UTF-16 code units.`);
   return value;
 }
 
@@ -38,17 +38,18 @@ export function checkJob(job: unknown): string {
   return checkText("job", typeof job === "string" ? job.normalize("NFC").trim() : job, TASK_LIMITS.jobLength);
 }
 
-export function checkFunction(what: string, fn: unknown): void {
-  if (fn !== undefined && typeof fn !== "function") throw invalid(`${what} must be a function.`);
+export function checkFunction(label: string, fn: unknown): void {
+  if (fn !== undefined && typeof fn !== "function") throw invalid(`${label} must be a function.`);
 }
 
-export function checkOneOf<T extends string>(what: string, value: unknown, known: readonly T[]): T {
-  const found = known.find((one) => one === value);
-  if (found === undefined) throw invalid(`${what} must be ${known.map((one) => `"${one}"`).join(" or ")}.`);
+export function checkOneOf<T extends string>(label: string, value: unknown, allowed: readonly T[]): T {
+  const found = allowed.find((item) => item === value);
+  if (found === undefined)
+    throw invalid(`${label} must be ${allowed.map((item) => `"${item}"`).join(" or ")}.`);
   return found;
 }
 
 /** An empty fingerprint matches anything. */
-export function fingerprintsDiffer(one: string, other: string): boolean {
-  return one !== "" && other !== "" && one !== other;
+export function fingerprintsDiffer(a: string, b: string): boolean {
+  return a !== "" && b !== "" && a !== b;
 }

@@ -14,14 +14,14 @@ type Options = Omit<RequestArguments, "name" | "callback">;
 
 /** `rest` holds the arguments after the name: the callback, optionally preceded by options. */
 export function convertArguments(name: unknown, rest: readonly unknown[]): RequestArguments {
-  const converted = convertString(name, "the lock name");
+  const lockName = convertString(name, "the lock name");
   const options = convertOptions(rest.length > 1 ? rest[0] : undefined);
   const callback = rest.length > 1 ? rest[1] : rest[0];
   if (typeof callback !== "function")
     throw new TypeError(
       "request needs a callback: request(name, callback) or request(name, options, callback).",
     );
-  return { name: converted, ...options, callback: callback as RequestArguments["callback"] };
+  return { name: lockName, ...options, callback: callback as RequestArguments["callback"] };
 }
 
 /** Reads the options as a Web IDL dictionary: each member once, in alphabetical order. */
@@ -62,14 +62,15 @@ function convertSignal(value: unknown): AbortSignal | undefined {
   return signal;
 }
 
-function convertString(value: unknown, what: string): string {
-  if (typeof value === "symbol") throw new TypeError(`${what} must not be a symbol.`);
+function convertString(value: unknown, label: string): string {
+  if (typeof value === "symbol") throw new TypeError(`${label} must not be a symbol.`);
   return String(value);
 }
 
 /** Runs the spec's checks in order. The request rejects with any error thrown here. */
 export function checkArguments({ name, mode, ifAvailable, steal, signal }: RequestArguments): void {
-  if (name.startsWith(RESERVED)) throw notSupported(`lock names that start with "${RESERVED}" are reserved.`);
+  if (name.startsWith(RESERVED_PREFIX))
+    throw notSupported(`lock names that start with "${RESERVED_PREFIX}" are reserved.`);
   if (steal && ifAvailable) throw notSupported("steal and ifAvailable cannot be used together.");
   if (steal && mode !== "exclusive") throw notSupported("only an exclusive lock can be stolen.");
   if (signal && (steal || ifAvailable))
@@ -82,23 +83,23 @@ function notSupported(message: string): DOMException {
 }
 
 /** The spec reserves this prefix, so no request can use it. */
-const RESERVED = "-";
+const RESERVED_PREFIX = "-";
 
 /**
  * Returns the name to pass to `locks`. Web Locks allows an empty name but `locks` doesn't, so the empty name becomes
- * `RESERVED`. Other names are unchanged.
+ * `RESERVED_PREFIX`. Other names are unchanged.
  *
  * @throws RangeError if the name is too long. Long names aren't hashed to fit, because `query()` couldn't return the
  * original name.
  */
-export function nameInLocks(name: string): string {
+export function toStoreName(name: string): string {
   if (name.length > MAX_NAME_LENGTH)
     throw new RangeError(
       `a distributed lock name is limited to ${MAX_NAME_LENGTH} UTF-16 code units; this one has ${name.length}.`,
     );
-  return name === "" ? RESERVED : name;
+  return name === "" ? RESERVED_PREFIX : name;
 }
 
-export function nameOfRequest(name: string): string {
-  return name === RESERVED ? "" : name;
+export function fromStoreName(name: string): string {
+  return name === RESERVED_PREFIX ? "" : name;
 }

@@ -2,9 +2,9 @@ import { guardSignal } from "../core/abort.ts";
 import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
-import { beginWork } from "../core/lease/start-callback.ts";
+import { startCallback } from "../core/lease/start-callback.ts";
 import type { RequestArguments } from "./arguments.ts";
-import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
+import type { Contender, PromiseResolvers, TaskQueue } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 
 /** Uses prototype getters, like web platform interfaces. */
@@ -36,7 +36,7 @@ class GrantedLock implements Lock {
  * Maximum wait for the release before the lock request settles anyway. The release can be slow because it's queued
  * behind the manager's earlier tasks.
  */
-const PATIENCE_MS = 750;
+const RELEASE_TIMEOUT_MS = 750;
 
 /**
  * Runs the callback and waits for its result to settle. Then releases the lease and settles the request with that
@@ -44,31 +44,31 @@ const PATIENCE_MS = 750;
  * ignored.
  */
 export function holdLock(
-  queue: ManagerQueue,
+  queue: TaskQueue,
   request: RequestArguments,
   lease: Lease,
-  settle: Settle,
+  settle: PromiseResolvers,
   contender: Contender,
 ): void {
-  const lost = new AbortController();
+  const lossController = new AbortController();
   const { name, mode, callback } = request;
   const { fence } = lease;
   let settled = false;
   const stopKeepAlive = keepAlive(lease);
   // The callback could block the thread until the lease expires, so that no timer gets to fire. Check the lease
   // whenever `signal` is read, so `signal` still reports the loss.
-  guardSignal(lost.signal, () => void lease.signal.aborted);
+  guardSignal(lossController.signal, () => void lease.signal.aborted);
   lease.signal.addEventListener("abort", onLost, { once: true });
   if (lease.signal.aborted) onLost();
   contender.onStolen = () => {
-    if (contender.stolenBy > fence) lose("it was stolen");
+    if (contender.stolenByFence > fence) handleLoss("it was stolen");
   };
   contender.onStolen();
 
-  const begin = (lock: Lock | null) => beginWork(lease, () => callback(lock));
-  invoke(begin, new GrantedLock({ name, mode, fence, signal: lost.signal })).then(
-    (value) => end(() => settle.resolve(value)),
-    (error) => end(() => settle.reject(error)),
+  const runCallback = (lock: Lock | null) => startCallback(lease, () => callback(lock));
+  invokeCallback(runCallback, new GrantedLock({ name, mode, fence, signal: lossController.signal })).then(
+    (value) => releaseAndSettle(() => settle.resolve(value)),
+    (error) => releaseAndSettle(() => settle.reject(error)),
   );
 
   function stop(): void {
@@ -78,13 +78,13 @@ export function holdLock(
   }
 
   function onLost(): void {
-    lose("its lease ended", lease.signal.reason);
+    handleLoss("its lease ended", lease.signal.reason);
   }
 
-  function lose(why: string, cause?: unknown): void {
+  function handleLoss(reason: string, cause?: unknown): void {
     if (settled) return;
     stop();
-    reportLoss(why, cause);
+    reportLoss(reason, cause);
     // If `lease.signal` has aborted but the lease is still valid, the client is closing. Keep the lease so the callback
     // can finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
@@ -92,18 +92,18 @@ export function holdLock(
     lease.release().catch(() => {});
   }
 
-  function reportLoss(why: string, cause?: unknown): void {
-    const error = new DOMException(`the lock ${JSON.stringify(name)} was lost: ${why}.`, "AbortError");
+  function reportLoss(reason: string, cause?: unknown): void {
+    const error = new DOMException(`the lock ${JSON.stringify(name)} was lost: ${reason}.`, "AbortError");
     if (cause !== undefined) Object.defineProperty(error, "cause", { value: cause, configurable: true });
     settle.reject(error);
-    lost.abort(error);
+    lossController.abort(error);
   }
 
-  async function end(settleRequest: () => void): Promise<void> {
+  async function releaseAndSettle(settleRequest: () => void): Promise<void> {
     // If the store doesn't respond, stop waiting and let the release continue in the background. Don't report the lock
     // as lost in that case.
     const released = queue.add(() => lease.release()).catch(() => "released");
-    const outcome = await raceTimeout(systemClock, PATIENCE_MS, released, undefined);
+    const outcome = await raceTimeout(systemClock, RELEASE_TIMEOUT_MS, released, undefined);
     if (settled) return;
     stop();
     if (outcome === "lost" || outcome === "expired")
@@ -113,7 +113,10 @@ export function holdLock(
 }
 
 /** Calls the callback as Web IDL specifies: `this` is undefined, and a thrown error becomes a rejected promise. */
-export function invoke(callback: (lock: Lock | null) => unknown, lock: Lock | null): Promise<unknown> {
+export function invokeCallback(
+  callback: (lock: Lock | null) => unknown,
+  lock: Lock | null,
+): Promise<unknown> {
   // Don't make this function `async`. Its promise would settle later, which could let the manager's next call enter the
   // task queue ahead of the release.
   try {

@@ -1,9 +1,9 @@
 import type { Inspection } from "../core/index.ts";
 import { perRequest } from "../core/request-scope.ts";
-import { checkArguments, convertArguments, nameInLocks, nameOfRequest } from "./arguments.ts";
+import { checkArguments, convertArguments, fromStoreName, toStoreName } from "./arguments.ts";
 import { checkManagerOptions, type LockManagerOptions, type LocksBelow } from "./manager-options.ts";
 import { type ManagerContext, requestLock } from "./request-lock.ts";
-import { createQueue } from "./task-queue.ts";
+import { createTaskQueue } from "./task-queue.ts";
 import type { LockInfo, LockManager, LockManagerSnapshot, LockMode } from "./types.ts";
 
 /** Implements the spec's `LockManager`. Methods reject instead of throwing. */
@@ -19,12 +19,12 @@ class WebLockManager {
   }
 
   // The spec requires `request.length` to be 2.
-  request(name: unknown, second: unknown, ...third: unknown[]): Promise<unknown> {
+  request(name: unknown, optionsOrCallback: unknown, ...rest: unknown[]): Promise<unknown> {
     try {
       const context = this.#context;
-      const request = convertArguments(name, [second, ...third]);
+      const request = convertArguments(name, [optionsOrCallback, ...rest]);
       checkArguments(request);
-      return requestLock(context, request, nameInLocks(request.name));
+      return requestLock(context, request, toStoreName(request.name));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -58,7 +58,7 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
   return new WebLockManager({
     locks,
     options: checkManagerOptions(locks, options),
-    queue: perRequest(createQueue),
+    queue: perRequest(createTaskQueue),
   }) as LockManager;
 }
 
@@ -66,32 +66,32 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
  * The largest page size that the store allows. Large pages save requests, because listing locks may have to scan many
  * unrelated keys.
  */
-const LIMIT = 1000;
+const PAGE_SIZE = 1000;
 
 /** The snapshot isn't atomic. */
 async function snapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
   // A lock can appear on two pages. The later entry wins.
-  const seen = new Map<string, Inspection>();
+  const locksByName = new Map<string, Inspection>();
   let cursor: string | undefined;
   do {
-    const page = await locks.list({ limit: LIMIT, ...(cursor !== undefined && { cursor }) });
-    for (const lock of page.locks) if (lock.kind === "readwrite") seen.set(lock.name, lock);
+    const page = await locks.list({ limit: PAGE_SIZE, ...(cursor !== undefined && { cursor }) });
+    for (const lock of page.locks) if (lock.kind === "readwrite") locksByName.set(lock.name, lock);
     cursor = page.cursor;
   } while (cursor !== undefined);
 
   const held: LockInfo[] = [];
   const pending: LockInfo[] = [];
-  for (const { name, holders, waiters } of seen.values()) {
-    for (const holder of holders) held.push(info(name, holder));
-    for (const waiter of waiters) pending.push(info(name, waiter));
+  for (const { name, holders, waiters } of locksByName.values()) {
+    for (const holder of holders) held.push(toLockInfo(name, holder));
+    for (const waiter of waiters) pending.push(toLockInfo(name, waiter));
   }
   return { held, pending };
 }
 
-function info(name: string, { mode, metadata }: { mode: string; metadata: unknown }): LockInfo {
+function toLockInfo(name: string, { mode, metadata }: { mode: string; metadata: unknown }): LockInfo {
   const { clientId } = (metadata ?? {}) as { clientId?: unknown };
   return {
-    name: nameOfRequest(name),
+    name: fromStoreName(name),
     mode: mode as LockMode,
     clientId: typeof clientId === "string" ? clientId : "",
   };

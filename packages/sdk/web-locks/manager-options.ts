@@ -31,35 +31,38 @@ const LIMITS = {
   claimMs: [100, 60_000],
   maxHoldMs: [10, 2_147_483_647],
 } as const;
-const MAX_CLIENT_ID = 128;
+const MAX_CLIENT_ID_LENGTH = 128;
 
-export interface ManagerOptions {
-  readonly withoutWaiting: TryAcquireOptions;
+export interface ResolvedManagerOptions {
+  readonly tryOptions: TryAcquireOptions;
   /** Waits indefinitely, as the spec requires, in FIFO order. */
-  readonly whileWaiting: AcquireOptions;
+  readonly waitOptions: AcquireOptions;
 }
 
 /** @throws TypeError, RangeError for invalid options. */
-export function checkManagerOptions(locks: unknown, given: LockManagerOptions = {}): ManagerOptions {
-  const below = locks as Partial<LocksBelow> | null | undefined;
-  if (typeof below?.readWrite !== "function" || typeof below.list !== "function")
+export function checkManagerOptions(
+  locks: unknown,
+  options: LockManagerOptions = {},
+): ResolvedManagerOptions {
+  const client = locks as Partial<LocksBelow> | null | undefined;
+  if (typeof client?.readWrite !== "function" || typeof client.list !== "function")
     throw new TypeError("createLockManager needs a lock client, such as createLocks().");
-  if (typeof given !== "object" || given === null)
+  if (typeof options !== "object" || options === null)
     throw new TypeError("createLockManager options must be an object.");
-  for (const option of Object.keys(given))
+  for (const option of Object.keys(options))
     if (option !== "clientId" && !(option in LIMITS))
       throw new TypeError(`unknown option ${JSON.stringify(option)} for createLockManager.`);
   for (const [option, [min, max]] of Object.entries(LIMITS)) {
-    const value = given[option as keyof typeof LIMITS];
+    const value = options[option as keyof typeof LIMITS];
     if (value !== undefined && !(Number.isSafeInteger(value) && value >= min && value <= max))
       throw new RangeError(`${option} must be an integer from ${min} to ${max} (milliseconds).`);
   }
-  const { maxHoldMs = LIMITS.maxHoldMs[1] } = given;
-  let { clientId } = given;
+  const { maxHoldMs = LIMITS.maxHoldMs[1] } = options;
+  let { clientId } = options;
   if (clientId !== undefined && !isClientId(clientId))
-    throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID} UTF-16 code units.`);
-  if (maxHoldMs < (given.ttlMs ?? 0)) throw new RangeError("maxHoldMs must be at least ttlMs.");
-  const withoutWaiting: TryAcquireOptions = {
+    throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID_LENGTH} UTF-16 code units.`);
+  if (maxHoldMs < (options.ttlMs ?? 0)) throw new RangeError("maxHoldMs must be at least ttlMs.");
+  const tryOptions: TryAcquireOptions = {
     renew: { maxHoldMs },
     metadata: {
       // Generated lazily, because Workers don't allow random numbers before the first request.
@@ -68,19 +71,19 @@ export function checkManagerOptions(locks: unknown, given: LockManagerOptions = 
         return clientId;
       },
     },
-    ...(given.ttlMs !== undefined && { ttlMs: given.ttlMs }),
+    ...(options.ttlMs !== undefined && { ttlMs: options.ttlMs }),
   };
-  const whileWaiting: AcquireOptions = {
-    ...withoutWaiting,
+  const waitOptions: AcquireOptions = {
+    ...tryOptions,
     waitMs: Number.POSITIVE_INFINITY,
     fair: true,
-    ...(given.claimMs !== undefined && { claimMs: given.claimMs }),
+    ...(options.claimMs !== undefined && { claimMs: options.claimMs }),
   };
-  return { withoutWaiting, whileWaiting };
+  return { tryOptions, waitOptions };
 }
 
 function isClientId(id: unknown): boolean {
-  return typeof id === "string" && id.length > 0 && id.length <= MAX_CLIENT_ID;
+  return typeof id === "string" && id.length > 0 && id.length <= MAX_CLIENT_ID_LENGTH;
 }
 
 /** Returns a version 4 UUID. `randomUUID` isn't available on pages without TLS. */

@@ -1,33 +1,33 @@
 import { onAbort } from "../core/abort.ts";
 import type { Lease } from "../core/index.ts";
 import type { RequestArguments } from "./arguments.ts";
-import { holdLock, invoke } from "./hold-lock.ts";
-import type { LocksBelow, ManagerOptions } from "./manager-options.ts";
-import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
+import { holdLock, invokeCallback } from "./hold-lock.ts";
+import type { LocksBelow, ResolvedManagerOptions } from "./manager-options.ts";
+import type { Contender, PromiseResolvers, TaskQueue } from "./task-queue.ts";
 
 export function requestLock(
   context: ManagerContext,
   request: RequestArguments,
-  nameInLocks: string,
+  storeName: string,
 ): Promise<unknown> {
   const queue = context.queue();
   const { contenders } = queue;
   const { mode, ifAvailable, steal, signal, callback } = request;
-  const { withoutWaiting, whileWaiting } = context.options;
-  const lock = context.locks.readWrite(nameInLocks);
-  const verbs = mode === "shared" ? lock.read : lock.write;
+  const { tryOptions, waitOptions } = context.options;
+  const lock = context.locks.readWrite(storeName);
+  const modeLock = mode === "shared" ? lock.read : lock.write;
   /**
-   * Cancels the wait in the store. When the caller's signal aborts, `leave` aborts this controller, but only after the
+   * Cancels the wait in the store. When the caller's signal aborts, `leaveQueue` aborts this controller, but only after the
    * manager's earlier tasks have finished.
    */
-  const wait = new AbortController();
+  const waitController = new AbortController();
   const result = deferred<unknown>();
   /** Set when the request joins the store's queue, and resolved when it leaves. */
-  let place: Deferred<void> | undefined;
-  /** A lease that was granted after the caller's signal aborted. `leave` releases it. */
+  let leftQueue: Deferred<void> | undefined;
+  /** A lease that was granted after the caller's signal aborted. `leaveQueue` releases it. */
   let lateLease: Lease | undefined;
-  const contender: Contender = { name: request.name, stolenBy: 0 };
-  const settle: Settle = {
+  const contender: Contender = { name: request.name, stolenByFence: 0 };
+  const settle: PromiseResolvers = {
     resolve(value) {
       contenders.delete(contender);
       result.resolve(value);
@@ -39,75 +39,75 @@ export function requestLock(
   };
 
   contenders.add(contender);
-  const unlisten = onAbort(signal, abort);
-  void queue.add(enter);
+  const removeAbortListener = onAbort(signal, abort);
+  void queue.add(enterQueue);
   return result.promise;
 
   function abort(): void {
     settle.reject(signal?.reason);
-    void queue.add(leave);
+    void queue.add(leaveQueue);
   }
 
   /** Resolves once the request is queued in the store or holds the lock. */
-  async function enter(): Promise<void> {
+  async function enterQueue(): Promise<void> {
     if (signal?.aborted) return;
     try {
       if (ifAvailable) {
-        const lease = await verbs.tryAcquire(withoutWaiting);
-        if (lease) granted(lease);
-        else settle.resolve(invoke(callback, null));
+        const lease = await modeLock.tryAcquire(tryOptions);
+        if (lease) onGranted(lease);
+        else settle.resolve(invokeCallback(callback, null));
         return;
       }
-      const placed = deferred<void>();
+      const enqueued = deferred<void>();
       const onPlace = (change: "taken" | "left") => {
-        if (change === "taken") place = deferred();
-        else place?.resolve();
-        placed.resolve();
+        if (change === "taken") leftQueue = deferred();
+        else leftQueue?.resolve();
+        enqueued.resolve();
       };
-      const lease = verbs.acquire({ ...whileWaiting, steal, signal: wait.signal, onPlace });
-      await Promise.race([placed.promise, lease.then(granted, failed)]);
+      const lease = modeLock.acquire({ ...waitOptions, steal, signal: waitController.signal, onPlace });
+      await Promise.race([enqueued.promise, lease.then(onGranted, onFailed)]);
     } catch (error) {
-      failed(error);
+      onFailed(error);
     }
   }
 
   /** Resolves once the store has removed the request, so later requests don't see it. */
-  async function leave(): Promise<void> {
-    if (place && !lateLease) {
-      wait.abort(signal?.reason);
-      await place.promise;
+  async function leaveQueue(): Promise<void> {
+    if (leftQueue && !lateLease) {
+      waitController.abort(signal?.reason);
+      await leftQueue.promise;
     }
     await lateLease?.release().catch(() => {});
   }
 
-  function granted(lease: Lease): void {
-    unlisten();
+  function onGranted(lease: Lease): void {
+    removeAbortListener();
     if (signal?.aborted) lateLease = lease;
-    place?.resolve();
+    leftQueue?.resolve();
     if (lateLease) return;
     if (steal)
       for (const other of [...contenders]) {
         if (other.name !== request.name) continue;
-        other.stolenBy = Math.max(other.stolenBy, lease.fence);
+        other.stolenByFence = Math.max(other.stolenByFence, lease.fence);
         other.onStolen?.();
       }
     holdLock(queue, request, lease, settle, contender);
   }
 
-  function failed(error: unknown): void {
-    unlisten();
+  function onFailed(error: unknown): void {
+    removeAbortListener();
     settle.reject(error);
   }
 }
 
 export interface ManagerContext {
   readonly locks: LocksBelow;
-  readonly options: ManagerOptions;
+  readonly options: ResolvedManagerOptions;
   /**
    * Returns the current task queue. In a Worker, each incoming HTTP request needs its own queue, because a task may be
    * terminated when the HTTP request that added it ends.
    */
-  readonly queue: () => ManagerQueue;
+  readonly queue: () => TaskQueue;
 }
 
 type Deferred<T> = ReturnType<typeof deferred<T>>;

@@ -5,15 +5,15 @@ export interface Contender {
    * The highest fencing token of any request that stole this lock through the same manager, or 0 if none has. May be
    * set before this request's own grant arrives.
    */
-  stolenBy: number;
-  /** Called when `stolenBy` changes. Unset until the lock is held. */
+  stolenByFence: number;
+  /** Called when `stolenByFence` changes. Unset until the lock is held. */
   onStolen?: () => void;
 }
 
-export type ManagerQueue = ReturnType<typeof createQueue>;
+export type TaskQueue = ReturnType<typeof createTaskQueue>;
 
 /** Settles a request's promise. Only the first call takes effect. */
-export interface Settle {
+export interface PromiseResolvers {
   resolve(value: unknown): void;
   reject(reason: unknown): void;
 }
@@ -23,15 +23,15 @@ export interface Settle {
  * store's response before the next task starts. If a lock request has to wait for the lock, its task finishes as soon
  * as the store has added it to the waiters.
  */
-export function createQueue() {
-  let last: Promise<unknown> = Promise.resolve();
+export function createTaskQueue() {
+  let tail: Promise<unknown> = Promise.resolve();
   return {
     contenders: new Set<Contender>(),
     /** Runs tasks one at a time and returns each task's result. A failure doesn't block later tasks. */
     add<T>(task: () => T | Promise<T>): Promise<T> {
-      const done = last.then(task);
-      last = done.catch(() => {});
-      return done;
+      const result = tail.then(task);
+      tail = result.catch(() => {});
+      return result;
     },
   };
 }

@@ -4,11 +4,11 @@ import { type Context, type Env, Hono } from "hono";
  * Restricts scripts and requests to this origin, because lock names and metadata come from untrusted clients. Even if a
  * page rendered one as markup, the markup couldn't run code or send data elsewhere.
  */
-const POLICY =
+const CONTENT_SECURITY_POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
 const PAGE_HEADERS: Readonly<Record<string, string>> = {
-  "content-security-policy": POLICY,
+  "content-security-policy": CONTENT_SECURITY_POLICY,
   "cross-origin-opener-policy": "same-origin",
   "cross-origin-resource-policy": "same-origin",
   "permissions-policy": "camera=(), geolocation=(), microphone=(), payment=(), usb=()",
@@ -34,7 +34,7 @@ export type FetchAsset<E extends Env = Env> = (
   c: Context<E>,
 ) => Response | Promise<Response>;
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   css: "text/css; charset=utf-8",
   html: "text/html; charset=utf-8",
   js: "text/javascript; charset=utf-8",
@@ -54,21 +54,21 @@ const TYPES: Readonly<Record<string, string>> = {
  */
 export function pages<E extends Env = Env>(fetchAsset: FetchAsset<E>): Hono<E> {
   const app = new Hono<E>();
-  const file = (path: string, headers: Readonly<Record<string, string>>) => async (c: Context<E>) => {
-    const found = await fetchAsset(new Request(new URL(path, c.req.url)), c);
-    if (!found.ok) {
-      await found.body?.cancel();
+  const serveFile = (path: string, headers: Readonly<Record<string, string>>) => async (c: Context<E>) => {
+    const response = await fetchAsset(new Request(new URL(path, c.req.url)), c);
+    if (!response.ok) {
+      await response.body?.cancel();
       return c.notFound();
     }
-    const type = TYPES[path.slice(path.lastIndexOf(".") + 1)];
+    const type = CONTENT_TYPES[path.slice(path.lastIndexOf(".") + 1)];
     // Discard any headers that the asset server added.
-    return new Response(found.body, {
+    return new Response(response.body, {
       headers: type === undefined ? headers : { ...headers, "content-type": type },
     });
   };
 
-  app.get("/", file("/index.html", PAGE_HEADERS));
-  app.get("/docs", file("/docs.html", PAGE_HEADERS));
-  app.get("/assets/:file{[\\w.-]+}", (c) => file(`/assets/${c.req.param("file")}`, ASSET_HEADERS)(c));
+  app.get("/", serveFile("/index.html", PAGE_HEADERS));
+  app.get("/docs", serveFile("/docs.html", PAGE_HEADERS));
+  app.get("/assets/:file{[\\w.-]+}", (c) => serveFile(`/assets/${c.req.param("file")}`, ASSET_HEADERS)(c));
   return app;
 }

@@ -1,5 +1,5 @@
 import { z } from "@hono/zod-openapi";
-import { duration, keyCursor, lockName, moment, prefix, since, ttlMs } from "./common-schemas.ts";
+import { duration, keyCursor, lockName, prefix, since, timestamp, ttlMs } from "./common-schemas.ts";
 import { SCOPES } from "./shared-types.ts";
 
 /** Schema for an API key or token permission. */
@@ -19,7 +19,7 @@ const rateLimit = z.strictObject({
   windowMs: z.int().min(1000).max(3_600_000),
 });
 
-const rights = {
+const permissionFields = {
   scopes: z
     .array(scope)
     .min(1)
@@ -44,9 +44,9 @@ export const createKeyBody = z
   .strictObject({
     label: z.string().trim().min(1).max(100),
     tenant: tenant.optional().describe("Only the operator key can specify a tenant other than its own."),
-    ...rights,
-    prefixes: rights.prefixes.default([""]),
-    expiresAt: moment.optional(),
+    ...permissionFields,
+    prefixes: permissionFields.prefixes.default([""]),
+    expiresAt: timestamp.optional(),
   })
   .openapi("CreateKey");
 
@@ -59,11 +59,11 @@ export const keyInfo = z
       .openapi({ description: "The start of the key, for identification.", example: "hf_4kTq8sYc1LzR_…" }),
     label: z.string(),
     tenant: tenant.optional().describe("Omitted for the operator's own keys."),
-    ...rights,
-    createdAt: moment,
+    ...permissionFields,
+    createdAt: timestamp,
     createdBy: z.string(),
-    expiresAt: moment.optional(),
-    lastUsedAt: moment.optional().describe("Accurate to the minute. Omitted if no use has been recorded."),
+    expiresAt: timestamp.optional(),
+    lastUsedAt: timestamp.optional().describe("Accurate to the minute. Omitted if no use has been recorded."),
   })
   .openapi("KeyInfo");
 
@@ -104,7 +104,7 @@ export const me = z
     via: z.enum(["operator", "key", "jwt"]),
     label: z.string().optional().describe("The key's label, if the caller uses a key."),
     tenant: tenant.optional(),
-    ...rights,
+    ...permissionFields,
     prefixes: z
       .array(prefix)
       .describe(
@@ -121,7 +121,7 @@ export const me = z
 export const auditEntry = z
   .object({
     id: z.string(),
-    at: moment,
+    at: timestamp,
     actor: z.string(),
     actorLabel: z.string().optional().describe("The label of the actor's key."),
     action: z.enum([
@@ -147,6 +147,6 @@ export const auditQuery = z.strictObject({
 
 export const audit = z.object({ entries: z.array(auditEntry) }).openapi("Audit");
 
-export const alive = z.object({ status: z.literal("ok") }).openapi("Alive");
+export const livenessResponse = z.object({ status: z.literal("ok") }).openapi("Alive");
 
 export const health = z.object({ status: z.literal("ok"), storeMs: duration.optional() }).openapi("Health");

@@ -7,7 +7,7 @@ import {
   lockName,
   metadata,
   mode,
-  moment,
+  timestamp,
   token,
   ttlMs,
   waitedMs,
@@ -35,7 +35,7 @@ const inQueue = z
       "Quorum (multi-node) locks have no queue, so they return 409 `held` with the retry delay in `retryInMs`.",
   );
 
-const terms = {
+const attemptFields = {
   ttlMs: ttlMs.default(30_000).describe("How long the lease lasts unless it is extended."),
   waitMs: within(LIMITS.waitMs)
     .default(10_000)
@@ -65,7 +65,7 @@ export const acquireBody = z
         "The semaphore's total permits. Your request is only granted if usage stays within this limit.",
       ),
     weight: within(LIMITS.permits).optional().describe("How many permits to acquire. Default: 1."),
-    ...terms,
+    ...attemptFields,
     fair: z
       .boolean()
       .default(true)
@@ -104,7 +104,7 @@ export const acquireAllBody = z
       .min(1)
       .max(LIMITS.names.max)
       .refine((names) => new Set(names).size === names.length, "must not contain duplicates"),
-    ...terms,
+    ...attemptFields,
   })
   .openapi("AcquireAll", { example: { names: ["account:1", "account:2"], ttlMs: 60_000 } });
 
@@ -118,30 +118,30 @@ export const lease = z
     attemptId: token,
     fence,
     mode,
-    expiresAt: moment.describe("When the lease expires, according to the service's clock."),
+    expiresAt: timestamp.describe("When the lease expires, according to the service's clock."),
     remainingMs: duration.describe(
       "How long you can rely on the lease. On your own clock, count from the time you sent the request plus `waitedMs`.",
     ),
     waitedMs: duration.describe("How long the service spent on the request."),
     ttlMs,
-    storeTime: moment.optional().describe("The database server's time when it replied."),
+    storeTime: timestamp.optional().describe("The database server's time when it replied."),
   })
   .openapi("Lease");
 
-export const leaseAnswer = z.object({ lease }).openapi("LeaseAnswer");
+export const leaseResponse = z.object({ lease }).openapi("LeaseAnswer");
 
-const busy = {
+const busyFields = {
   freeInMs: duration.describe("Time until the current lease expires, unless it's extended."),
   heldForMs: duration.describe("Time since the lock was last granted."),
 };
 
-export const queued = z
+export const queuedResponse = z
   .object({
     queued: z.object({
       position: z.int().min(1).describe("The position in the queue, starting at 1."),
       hash: hash.describe("The hash that identifies this waiter when you inspect the lock."),
-      ...busy,
-      storeTime: moment,
+      ...busyFields,
+      storeTime: timestamp,
     }),
   })
   .openapi("Queued");

@@ -20,7 +20,7 @@ export const LIMITS = {
  * Zod's `max` counts code points, which can take two units. `lockName` also rejects unpaired surrogates, which can't be
  * URL-encoded.
  */
-const text = z
+const nameString = z
   .string()
   .max(LIMITS.nameLength.max, { abort: true })
   .refine(
@@ -29,13 +29,13 @@ const text = z
   );
 
 /** Schema for a lock name. */
-export const lockName = text
+export const lockName = nameString
   .min(1)
   .refine((name) => !/\p{Surrogate}/u.test(name), "must be well-formed Unicode")
   .openapi({ description: "The lock's name: 1 to 512 UTF-16 code units.", example: "invoice:42" });
 
 /** Schema for a lock name prefix. */
-export const prefix = text.describe("A lock name prefix.");
+export const prefix = nameString.describe("A lock name prefix.");
 
 /** Schema for an owner token or attempt ID. */
 export const token = z
@@ -48,11 +48,13 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
 /**
- * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `before`. If the
- * regex `other` is given, a cursor can match that instead.
+ * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `prefixPattern`. If the
+ * regex `alternativePattern` is given, a cursor can match that instead.
  */
-const cursorSchema = (before = "", other = "") => {
-  const pattern = new RegExp(`^${before}(\\d{1,20})$${other && `|^${other}$`}`);
+const cursorSchema = (prefixPattern = "", alternativePattern = "") => {
+  const pattern = new RegExp(
+    `^${prefixPattern}(\\d{1,20})$${alternativePattern && `|^${alternativePattern}$`}`,
+  );
   return z
     .string()
     .regex(pattern, { abort: true })
@@ -75,7 +77,7 @@ export const jobCursor = cursorSchema("\\.?");
 export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */
-export const moment = z.int().min(0).openapi({ example: 1_795_256_641_773 });
+export const timestamp = z.int().min(0).openapi({ example: 1_795_256_641_773 });
 /** A timestamp in a query string. Also accepts ISO 8601, which is easier to type. */
 export const since = z
   .preprocess(
@@ -113,12 +115,12 @@ export const outcome = z.enum(["released", "expired", "lost"]);
 
 export const metadata = z
   .unknown()
-  .refine(fits, `must be JSON of at most ${LIMITS.metadataLength.max} characters`)
+  .refine(fitsMetadataLimit, `must be JSON of at most ${LIMITS.metadataLength.max} characters`)
   .describe(
     "Any JSON value up to 1,024 characters. Anyone inspecting the lock sees it, so don't include secrets.",
   );
 
-function fits(value: unknown): boolean {
+function fitsMetadataLimit(value: unknown): boolean {
   try {
     return (JSON.stringify(value) ?? "").length <= LIMITS.metadataLength.max;
   } catch {

@@ -7,11 +7,11 @@ import {
   kind,
   lockName,
   mode,
-  moment,
   prefix,
   since,
+  timestamp,
 } from "./common-schemas.ts";
-import { freshness, lockRow } from "./inspect.ts";
+import { freshnessFields, lockRow } from "./inspect.ts";
 import { jobState } from "./jobs.ts";
 import { EVENT_TYPES, type LockEventBody } from "./shared-types.ts";
 
@@ -19,7 +19,7 @@ import { EVENT_TYPES, type LockEventBody } from "./shared-types.ts";
 export const lockEvent = z
   .object({
     id: z.string().openapi({ description: "IDs increase over time.", example: "1795256582079-0" }),
-    at: moment,
+    at: timestamp,
     type: z.enum(EVENT_TYPES),
     name: lockName,
     actor: z.string().describe("Who sent the request: the API key's ID or the JWT's subject."),
@@ -36,7 +36,7 @@ export const lockEvent = z
     fence: fence.optional(),
     waitedMs: duration.optional(),
     heldMs: duration.optional(),
-    expiresAt: moment.optional(),
+    expiresAt: timestamp.optional(),
     reason: z.string().optional(),
   })
   .openapi("LockEvent") satisfies z.ZodType<LockEventBody>;
@@ -65,7 +65,7 @@ export const overview = z
   .object({
     minutes: z.array(
       z.object({
-        at: moment,
+        at: timestamp,
         grants: z.int().min(0),
         contended: z.int().min(0).describe("Acquisitions that had to wait, plus waits that timed out."),
         losses: z.int().min(0),
@@ -77,23 +77,23 @@ export const overview = z
   })
   .openapi("Overview");
 
-const few = <T extends z.ZodType>(row: T) => z.array(row).max(10);
+const topTen = <T extends z.ZodType>(row: T) => z.array(row).max(10);
 
-const jobInTrouble = z
+const problemJob = z
   .object({
     job: z.string(),
     state: jobState,
     overdue: z.boolean(),
     occurrence: z.string().nullable().describe("The occurrence (scheduled time or ID) of the latest run."),
-    startedAt: moment.nullable(),
-    lastSucceededAt: moment.nullable(),
+    startedAt: timestamp.nullable(),
+    lastSucceededAt: timestamp.nullable(),
     error: z.string().nullable(),
   })
   .openapi("JobInTrouble");
 
-export const stuck = z
+export const stuckResponse = z
   .object({
-    asOf: moment,
+    asOf: timestamp,
     locks: z.object({
       total: z.int().min(0),
       waiting: z
@@ -107,23 +107,23 @@ export const stuck = z
         .describe(
           "The number of queues whose counts may still include stale (disconnected or timed-out) waiters.",
         ),
-      mostWaited: few(lockRow).describe("The longest queues."),
-      longestHeld: few(lockRow).describe(
+      mostWaited: topTen(lockRow).describe("The longest queues."),
+      longestHeld: topTen(lockRow).describe(
         "The longest-held locks. A shared lock is ranked by its first lease to expire, which may not be its oldest.",
       ),
-      ...freshness,
+      ...freshnessFields,
     }),
-    losses: few(lockEvent).describe(
+    losses: topTen(lockEvent).describe(
       "Leases that expired or were lost while in use, and force-released locks. Newest first.",
     ),
     jobs: z.object({
       total: z.int().min(0),
       inTrouble: z.int().min(0),
-      worst: few(jobInTrouble).describe(
+      worst: topTen(problemJob).describe(
         "Jobs that are overdue, failed, or abandoned, longest-standing first.",
       ),
       complete: z.boolean().describe("False if there are too many jobs to read them all."),
-      readAt: moment.describe(
+      readAt: timestamp.describe(
         "When the full job list was last read. Failures since then are still included.",
       ),
     }),

@@ -9,8 +9,8 @@ import {
   lockCursor,
   lockName,
   metadata,
-  moment,
   prefix,
+  timestamp,
   token,
   user,
   within,
@@ -20,7 +20,7 @@ import {
  * Sort and filter parameters. Setting any of them makes the service examine all locks, and the results can be a few
  * seconds stale.
  */
-const sorting = {
+const sortAndFilterFields = {
   sort: z
     .enum(["name", "waiting", "held", "ends"])
     .optional()
@@ -40,7 +40,7 @@ const sorting = {
 
 /** Timestamps use the service's clock. */
 
-const holding = {
+const holderFields = {
   hash,
   mode: z.string(),
   metadata: metadata.optional(),
@@ -50,14 +50,16 @@ const holding = {
     .describe(
       "Who acquired the lock through this service, if known: the key's label, the JWT's subject, or `operator`.",
     ),
-  since: moment,
-  renewedAt: moment.optional().describe("When the lease was last extended. Equals `since` if it never was."),
-  expiresAt: moment,
+  since: timestamp,
+  renewedAt: timestamp
+    .optional()
+    .describe("When the lease was last extended. Equals `since` if it never was."),
+  expiresAt: timestamp,
 };
 
 const holder = z
   .object({
-    ...holding,
+    ...holderFields,
     user: user.optional(),
     issuer: z.string().optional().describe("The `iss` claim in the user's JWT."),
     fence,
@@ -77,7 +79,7 @@ const waiter = z
       .optional()
       .describe("Who is waiting through this service, if known: the key's label or the JWT's subject."),
     user: user.optional(),
-    since: moment,
+    since: timestamp,
     gone: z
       .boolean()
       .optional()
@@ -87,7 +89,7 @@ const waiter = z
   })
   .openapi("Waiter");
 
-const node = {
+const nodeFields = {
   node: z.string().openapi({ description: "The node's label.", example: "node-1" }),
   state: z
     .enum(["voting", "barred", "silent", "refused"])
@@ -100,13 +102,15 @@ const node = {
 
 export const nodes = z
   .object({
-    nodes: z.array(z.object(node).openapi("Node")).describe("Empty if the service uses a single database."),
+    nodes: z
+      .array(z.object(nodeFields).openapi("Node"))
+      .describe("Empty if the service uses a single database."),
   })
   .openapi("Nodes");
 
 const nodeVote = z
   .object({
-    ...node,
+    ...nodeFields,
     holder: hash.optional().describe("The holder that the node voted for."),
     fence: z.int().min(0).describe("The highest fencing token stored on the node, or 0 if there is none."),
   })
@@ -133,7 +137,7 @@ export const inspection = z
       .array(nodeVote)
       .optional()
       .describe("For a quorum, each node's state and what it has stored for this lock."),
-    asOf: moment.describe("When this state was read."),
+    asOf: timestamp.describe("When this state was read."),
   })
   .openapi("Inspection");
 
@@ -158,8 +162,8 @@ export const lockRow = z
         "How many of the first 100 waiters are stale (disconnected or timed out). Only set in sorted lists, for the 50 longest queues and up to 500 more with waits over a minute. Omitted if unknown.",
       ),
     lastFence: z.int().min(0),
-    holder: z.object(holding).optional().describe("The first holder."),
-    waitingSince: moment
+    holder: z.object(holderFields).optional().describe("The first holder."),
+    waitingSince: timestamp
       .optional()
       .describe(
         "When the first non-stale waiter joined the queue. Only set in sorted lists, and omitted if there is none.",
@@ -176,17 +180,17 @@ export const listQuery = z.strictObject({
     .optional()
     .transform((text) => text === "true")
     .describe("If true, the response includes each lock's full state in `inspections`."),
-  ...sorting,
+  ...sortAndFilterFields,
 });
 
-export const freshness = {
+export const freshnessFields = {
   complete: z
     .boolean()
     .describe(
       "False if locks may be missing, either because there are more than 50,000 or because no recent database scan has finished. The scan finds locks that SDKs acquire without going through this service.",
     ),
-  readAt: moment.describe("When the locks were read."),
-  scannedAt: moment
+  readAt: timestamp.describe("When the locks were read."),
+  scannedAt: timestamp
     .optional()
     .describe(
       "Locks acquired directly by SDKs after this time may not be listed. Omitted until the first scan finishes.",
@@ -196,14 +200,14 @@ export const freshness = {
 export const lockPage = z
   .object({
     locks: z.array(lockRow),
-    asOf: moment,
+    asOf: timestamp,
     total: z
       .int()
       .min(0)
       .optional()
       .describe("The total number of locks across all pages. Only set in sorted lists."),
     // Only in sorted lists.
-    ...z.object(freshness).partial().shape,
+    ...z.object(freshnessFields).partial().shape,
     inspections: z
       .array(inspection)
       .optional()
@@ -233,7 +237,7 @@ export const breakBody = z
   })
   .openapi("Break");
 
-export const breakAnswer = z
+export const breakResponse = z
   .object({
     broken: z.boolean().describe("Whether a lease was force-released."),
     changed: z

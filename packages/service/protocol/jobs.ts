@@ -1,30 +1,30 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { duration, fence, jobCursor, metadata, moment, within } from "./common-schemas.ts";
-import { job, now } from "./tasks.ts";
+import { duration, fence, jobCursor, metadata, timestamp, within } from "./common-schemas.ts";
+import { job, nowField } from "./tasks.ts";
 
 const run = z
   .object({
     id: z.string(),
     job,
     occurrence: z.string(),
-    scheduledAt: moment.nullable(),
+    scheduledAt: timestamp.nullable(),
     state: z.enum(["running", "succeeded", "failed", "abandoned", "skipped"]),
     why: z.enum(["succeeded", "running", "too-soon", "overlap", "exhausted"]).optional(),
     attempt: z.int(),
     fence: z.union([z.literal(0), fence]),
-    startedAt: moment,
-    endedAt: moment.nullable(),
+    startedAt: timestamp,
+    endedAt: timestamp.nullable(),
     host: z.string().nullable(),
     metadata: metadata.nullable(),
     error: z.string().nullable(),
   })
   .openapi("JobRun");
 
-const known = {
+const jobRecordFields = {
   schedule: z.string().nullable(),
   timeZone: z.string().nullable(),
-  scheduledSince: moment
+  scheduledSince: timestamp
     .nullable()
     .optional()
     .describe("When the job first ran with this schedule, or null if unknown."),
@@ -32,14 +32,14 @@ const known = {
     .nullable()
     .optional()
     .describe("How long after its scheduled time a run is considered missed, or null if not configured."),
-  lastSucceededAt: moment.nullable(),
-  succeededUntil: moment
+  lastSucceededAt: timestamp.nullable(),
+  succeededUntil: timestamp
     .nullable()
     .optional()
     .describe(
       "The latest scheduled time whose run succeeded, or null if unknown. For a run with only an ID, its start time.",
     ),
-  lastFailedAt: moment.nullable().optional(),
+  lastFailedAt: timestamp.nullable().optional(),
   lastError: z.string().nullable().optional().describe("The error from the most recent failure."),
 };
 
@@ -54,10 +54,10 @@ export const jobState = z
     "The latest run's state, `missed` if no run started at the latest scheduled time, or null if unknown.",
   );
 
-const due = {
+const jobStatusFields = {
   state: jobState,
   error: z.string().nullable().describe("The latest error or crash since the last success."),
-  nextAt: moment.nullable(),
+  nextAt: timestamp.nullable(),
   overdue: z
     .boolean()
     .describe(
@@ -67,11 +67,11 @@ const due = {
 
 export const jobHistory = z
   .object({
-    ...now,
-    ...known,
-    ...due,
+    ...nowField,
+    ...jobRecordFields,
+    ...jobStatusFields,
     missed: z
-      .array(moment)
+      .array(timestamp)
       .describe(
         "Scheduled times when the job wasn't triggered, between or after the listed runs. Up to 100, newest first.",
       ),
@@ -89,9 +89,9 @@ export const jobPage = z
     jobs: z.array(
       z.object({
         job,
-        ...now,
-        ...known,
-        ...due,
+        ...nowField,
+        ...jobRecordFields,
+        ...jobStatusFields,
         runs: z.array(run),
       }),
     ),
@@ -99,7 +99,7 @@ export const jobPage = z
   })
   .openapi("JobPage");
 
-export const againBody = z
+export const runAgainBody = z
   .strictObject({
     occurrence: z.string().min(1).max(256).openapi({
       description: "The occurrence (scheduled run), as shown in the job's history.",
@@ -119,26 +119,26 @@ const state = z
     "`reopened` means the occurrence will run the next time it's triggered. Other values explain why nothing changed.",
   );
 
-export const againAnswer = z.object({ state }).openapi("RanAgain");
+export const runAgainResponse = z.object({ state }).openapi("RanAgain");
 
-const namedRun = { job: z.string().min(1).max(256), occurrence: againBody.shape.occurrence };
+const runIdFields = { job: z.string().min(1).max(256), occurrence: runAgainBody.shape.occurrence };
 
-export const manyAgainBody = z
+export const runManyAgainBody = z
   .strictObject({
-    runs: z.array(z.strictObject(namedRun)).min(1).max(100),
-    force: againBody.shape.force,
-    reason: againBody.shape.reason,
+    runs: z.array(z.strictObject(runIdFields)).min(1).max(100),
+    force: runAgainBody.shape.force,
+    reason: runAgainBody.shape.reason,
   })
   .openapi("RunManyAgain", {
     example: { runs: [{ job: "nightly", occurrence: "2026-11-21T02:00:00.000Z" }] },
   });
 
-export const manyAgainAnswer = z
+export const runManyAgainResponse = z
   .object({
-    runs: z.array(z.object({ ...namedRun, state })).describe("In the same order as the request."),
+    runs: z.array(z.object({ ...runIdFields, state })).describe("In the same order as the request."),
   })
   .openapi("RanManyAgain");
 
-export const removeJobAnswer = z
+export const removeJobResponse = z
   .object({ removed: z.boolean().describe("False for an unknown job.") })
   .openapi("JobRemoved");

@@ -7,8 +7,8 @@ import {
   LIMITS,
   lockName,
   mode,
-  moment,
   outcome,
+  timestamp,
   token,
   ttlMs,
   waitedMs,
@@ -16,7 +16,7 @@ import {
 } from "./common-schemas.ts";
 
 /** After a notification grants a lease, the holder's next request tells the service how long it waited. */
-const woken = {
+const waitTimeFields = {
   waitedMs: waitedMs
     .optional()
     .describe(
@@ -25,43 +25,43 @@ const woken = {
 };
 
 /** Identifies a lease so the service doesn't have to look it up. */
-const held = {
+const leaseIdFields = {
   owner: token,
   attemptId: token.optional().describe("Required if the lease was acquired with an attempt ID."),
 };
 
 export const extendBody = z
   .strictObject({
-    ...held,
+    ...leaseIdFields,
     fence: fence.optional().describe("The lease's fencing token. Sending it saves a database round trip."),
     mode: mode
       .default("exclusive")
       .describe("The lease's mode, which is echoed in the response. Only used with `fence`."),
     ttlMs: ttlMs.default(30_000).describe("The new TTL, counted from now. Extending never shortens a lease."),
-    ...woken,
+    ...waitTimeFields,
   })
   .openapi("Extend", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", ttlMs: 60_000 } });
 
 export const releaseBody = z
   .strictObject({
-    ...held,
+    ...leaseIdFields,
     fence: fence
       .optional()
       .describe("The lease's fencing token. If you send it, a retry returns the same outcome."),
-    expiresAt: moment
+    expiresAt: timestamp
       .optional()
       .describe(
         "The lease's expiry time. If you send it, an expired lease is reported as `expired` instead of `lost`.",
       ),
-    ...woken,
+    ...waitTimeFields,
   })
   .openapi("Release", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", fence: 1_795_256_582_079_548 } });
 
-export const releaseAnswer = z.object({ outcome }).openapi("Released");
+export const releaseResponse = z.object({ outcome }).openapi("Released");
 
 export const convertBody = z
   .strictObject({
-    ...held,
+    ...leaseIdFields,
     fence: fence.describe(
       `The lease's fencing token. To check the mode without changing it, send ${MODE_CHECK_FENCE}. The response is then 409 "lost" unless the lease already has the requested mode.`,
     ),
@@ -69,13 +69,13 @@ export const convertBody = z
   })
   .openapi("Convert");
 
-export const convertAnswer = z.object({ fence, remainingMs: duration }).openapi("Converted");
+export const convertResponse = z.object({ fence, remainingMs: duration }).openapi("Converted");
 
 export const resizeBody = z
   .strictObject({ permits: within(LIMITS.permits), attemptId: token.optional() })
   .openapi("Resize");
 
-const several = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.min).max(LIMITS.names.max);
+const leaseList = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.min).max(LIMITS.names.max);
 
 const minFence = fence
   .optional()
@@ -85,20 +85,24 @@ const minFence = fence
 
 export const extendAllBody = z
   .strictObject({
-    leases: several(
-      z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, minFence, ...woken }),
+    leases: leaseList(
+      z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, minFence, ...waitTimeFields }),
     ),
   })
   .openapi("ExtendAll");
 
-export const extendAllAnswer = z
+export const extendAllResponse = z
   .object({
     remainingMs: z.array(duration).describe("The time left on each lease, or 0 if it's no longer held."),
   })
   .openapi("ExtendedAll");
 
 export const releaseAllBody = z
-  .strictObject({ ...held, leases: several(z.strictObject({ name: lockName, fence })), ...woken })
+  .strictObject({
+    ...leaseIdFields,
+    leases: leaseList(z.strictObject({ name: lockName, fence })),
+    ...waitTimeFields,
+  })
   .openapi("ReleaseAll");
 
 export const countDownBody = z
@@ -120,7 +124,7 @@ export const countDownBody = z
   })
   .openapi("CountDown", { example: { count: 3 } });
 
-export const countDownAnswer = z
+export const countDownResponse = z
   .object({ remaining: z.int().min(0).describe("The remaining count. At 0, the latch is open.") })
   .openapi("CountedDown");
 

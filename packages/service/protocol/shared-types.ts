@@ -136,13 +136,13 @@ const NAME_FIELDS = [
 const MAX_NAME_LENGTH = 60;
 
 /** Returns a readable name for a holder or waiter from its metadata, if there is one. */
-export function nameInMetadata(metadata: unknown): string | undefined {
-  if (typeof metadata !== "object" || metadata === null) return readable(metadata);
+export function displayNameFromMetadata(metadata: unknown): string | undefined {
+  if (typeof metadata !== "object" || metadata === null) return toDisplayName(metadata);
   const fields = new Map(Object.entries(metadata).map(([name, value]) => [name.toLowerCase(), value]));
-  return NAME_FIELDS.map((name) => readable(fields.get(name))).find((text) => text !== undefined);
+  return NAME_FIELDS.map((name) => toDisplayName(fields.get(name))).find((text) => text !== undefined);
 }
 
-function readable(value: unknown): string | undefined {
+function toDisplayName(value: unknown): string | undefined {
   const text = typeof value === "number" ? String(value) : value;
   return typeof text === "string" && /^[^\n]*\S[^\n]*$/.test(text) && text.length <= MAX_NAME_LENGTH
     ? text

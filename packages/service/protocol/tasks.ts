@@ -1,20 +1,23 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { duration, metadata, moment, token, within } from "./common-schemas.ts";
+import { duration, metadata, timestamp, token, within } from "./common-schemas.ts";
 
 /** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 
-const text = (max: number) => z.string().min(1).max(max);
-export const job = text(LIMITS.jobLength).openapi({ description: "The job's name.", example: "nightly" });
-const occurrence = text(LIMITS.occurrenceLength).openapi({
+const boundedString = (max: number) => z.string().min(1).max(max);
+export const job = boundedString(LIMITS.jobLength).openapi({
+  description: "The job's name.",
+  example: "nightly",
+});
+const occurrence = boundedString(LIMITS.occurrenceLength).openapi({
   description: "The run's scheduled time in ISO 8601 format, or the ID that the scheduler gave it.",
   example: "2026-11-21T02:00:00.000Z",
 });
 const task = z
-  .union([z.strictObject({ job, occurrence }), z.strictObject({ once: text(LIMITS.keyLength) })])
+  .union([z.strictObject({ job, occurrence }), z.strictObject({ once: boundedString(LIMITS.keyLength) })])
   .openapi("Task");
 
-const attempt = {
+const attemptFields = {
   task,
   fence: z
     .int()
@@ -25,13 +28,13 @@ const attempt = {
   round: z.int().min(1).describe("The attempt number under this lease, starting at 1."),
   lockAtMostForMs: within(LIMITS.lockAtMostForMs),
   keepForMs: within(LIMITS.keepForMs),
-  host: text(LIMITS.hostLength).nullable(),
+  host: boundedString(LIMITS.hostLength).nullable(),
   metadata: metadata.nullable(),
 };
 
 export const beginBody = z
   .strictObject({
-    ...attempt,
+    ...attemptFields,
     lock: z.enum(["job", "task"]),
     attempts: z
       .int()
@@ -39,7 +42,7 @@ export const beginBody = z
       .max(LIMITS.attempts.max)
       .describe("The maximum number of attempts, or 0 for no limit."),
     lockAtLeastForMs: z.int().min(0).max(LIMITS.lockAtMostForMs.max),
-    scheduledAt: moment.nullable(),
+    scheduledAt: timestamp.nullable(),
     schedule: z.string().max(256).nullable(),
     timeZone: z.string().max(64).nullable(),
     missedAfterMs: within(LIMITS.missedAfterMs)
@@ -52,52 +55,52 @@ export const beginBody = z
   })
   .openapi("BeginTask");
 
-export const now = { now: moment.describe("The database server's current time.") };
+export const nowField = { now: timestamp.describe("The database server's current time.") };
 const result = z.string().nullable().describe("The JSON-encoded result.");
 const resultTypes = z
   .string()
   .optional()
   .describe("Type information the client needs to restore values that JSON can't represent.");
 
-export const beginAnswer = z
+export const beginResponse = z
   .union([
     z.object({
       state: z.literal("began"),
-      ...now,
+      ...nowField,
       attempt: z.int(),
-      previousAt: moment.nullable(),
+      previousAt: timestamp.nullable(),
       interrupted: z.literal(true).optional().describe("An earlier attempt was interrupted."),
     }),
     z.object({
       state: z.literal("succeeded"),
-      ...now,
+      ...nowField,
       attempt: z.int(),
-      endedAt: moment,
+      endedAt: timestamp,
       result,
       resultTypes,
       remembered: z.boolean(),
     }),
-    z.object({ state: z.literal("running"), ...now, endsAt: moment }),
-    z.object({ state: z.literal("too-soon"), ...now, retryAfterMs: duration }),
-    z.object({ state: z.literal("exhausted"), ...now, attempts: z.int(), error: z.string().nullable() }),
+    z.object({ state: z.literal("running"), ...nowField, endsAt: timestamp }),
+    z.object({ state: z.literal("too-soon"), ...nowField, retryAfterMs: duration }),
+    z.object({ state: z.literal("exhausted"), ...nowField, attempts: z.int(), error: z.string().nullable() }),
     z.object({
       state: z.literal("busy"),
-      ...now,
+      ...nowField,
       retryAfterMs: duration
         .optional()
         .describe(
           "Time until the lock is free for this task. Only set if it's known and the call won't wait.",
         ),
     }),
-    z.object({ state: z.enum(["stale", "mismatch"]), ...now }),
+    z.object({ state: z.enum(["stale", "mismatch"]), ...nowField }),
   ])
   .openapi("TaskBegun");
 
 export const finishBody = z
   .strictObject({
-    ...attempt,
+    ...attemptFields,
     keepForMs: z
-      .union([z.literal(0), attempt.keepForMs])
+      .union([z.literal(0), attemptFields.keepForMs])
       .describe(
         "If 0, the result is shared with waiting calls but not kept. Only a successful `once` call can use 0.",
       ),
@@ -113,13 +116,13 @@ export const finishBody = z
   })
   .openapi("FinishTask");
 
-export const finishAnswer = z
-  .object({ state: z.enum(["recorded", "stale"]), ...now })
+export const finishResponse = z
+  .object({ state: z.enum(["recorded", "stale"]), ...nowField })
   .openapi("TaskFinished");
 
 export const forgetBody = z
   .strictObject({
-    once: text(LIMITS.keyLength),
+    once: boundedString(LIMITS.keyLength),
     id: token.describe("A unique ID for this call. Reuse it when retrying."),
     fence: z
       .int()
@@ -129,7 +132,7 @@ export const forgetBody = z
   })
   .openapi("ForgetTask");
 
-export const forgetAnswer = z
+export const forgetResponse = z
   .object({
     forgotten: z
       .boolean()
@@ -143,7 +146,7 @@ export const forgetKeyBody = z
   .strictObject({ ...forgetBody.shape, reason: z.string().trim().min(1).max(200).optional() })
   .openapi("ForgetOnceKey");
 
-export const forgetKeyAnswer = z
+export const forgetKeyResponse = z
   .object({
     state: z
       .enum(["forgotten", "free", "running", "changed"])
@@ -153,7 +156,7 @@ export const forgetKeyAnswer = z
   })
   .openapi("OnceKeyForgotten");
 
-export const lookBody = z
+export const readTasksBody = z
   .strictObject({
     tasks: z.array(task).min(1).max(100).describe("All tasks must belong to the same job."),
     results: z.boolean().default(false),
@@ -174,13 +177,13 @@ const onceDetails = z
       .describe(
         "Set if the result isn't kept and is only shared with the calls that waited for this attempt.",
       ),
-    keptUntil: moment.optional().describe("When the record expires. Set if details were requested."),
+    keptUntil: timestamp.optional().describe("When the record expires. Set if details were requested."),
   })
   .describe("Set for a `once` key if results or details were requested.");
 
-export const lookAnswer = z
+export const readTasksResponse = z
   .object({
-    ...now,
+    ...nowField,
     records: z.array(
       z
         .object({
@@ -190,8 +193,8 @@ export const lookAnswer = z
               "`unknown` means a newer version wrote the record in a format that this service cannot read.",
             ),
           attempt: z.int(),
-          startedAt: moment.nullable(),
-          endedAt: moment.nullable(),
+          startedAt: timestamp.nullable(),
+          endedAt: timestamp.nullable(),
           result,
           remembered: z.boolean(),
           error: z.string().nullable(),

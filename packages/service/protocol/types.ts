@@ -1,86 +1,86 @@
 import type { z } from "@hono/zod-openapi";
 import type * as accounts from "./accounts.ts";
-import type * as acquiring from "./acquire.ts";
+import type * as acquireSchemas from "./acquire.ts";
 import type * as history from "./history.ts";
-import type * as looking from "./inspect.ts";
+import type * as inspectSchemas from "./inspect.ts";
 import type * as jobs from "./jobs.ts";
-import type * as holding from "./leases.ts";
+import type * as leaseSchemas from "./leases.ts";
 import type * as tasks from "./tasks.ts";
-import type * as watching from "./watch.ts";
+import type * as watchSchemas from "./watch.ts";
 
 /** Request types are schema inputs, and response types are schema outputs. */
 
-export type AcquireRequest = z.input<typeof acquiring.acquireBody>;
+export type AcquireRequest = z.input<typeof acquireSchemas.acquireBody>;
 /** Request body for acquiring multiple locks together. */
-export type AcquireAllRequest = z.input<typeof acquiring.acquireAllBody>;
+export type AcquireAllRequest = z.input<typeof acquireSchemas.acquireAllBody>;
 /** A lease returned by the service. */
-export type LeaseBody = z.output<typeof acquiring.lease>;
+export type LeaseBody = z.output<typeof acquireSchemas.lease>;
 /** Response containing a granted lease. */
-export type LeaseAnswer = z.output<typeof acquiring.leaseAnswer>;
+export type LeaseAnswer = z.output<typeof acquireSchemas.leaseResponse>;
 /** Response to a queued acquire request. */
-export type QueuedAnswer = z.output<typeof acquiring.queued>;
+export type QueuedAnswer = z.output<typeof acquireSchemas.queuedResponse>;
 /** Request body for extending a lease. */
-export type ExtendRequest = z.input<typeof holding.extendBody>;
+export type ExtendRequest = z.input<typeof leaseSchemas.extendBody>;
 /** Request body for releasing a lease. */
-export type ReleaseRequest = z.input<typeof holding.releaseBody>;
+export type ReleaseRequest = z.input<typeof leaseSchemas.releaseBody>;
 /** Response to releasing a lease. */
-export type ReleaseAnswer = z.output<typeof holding.releaseAnswer>;
+export type ReleaseAnswer = z.output<typeof leaseSchemas.releaseResponse>;
 /** Request body for upgrading or downgrading a lease. */
-export type ConvertRequest = z.input<typeof holding.convertBody>;
+export type ConvertRequest = z.input<typeof leaseSchemas.convertBody>;
 /** Response to upgrading or downgrading a lease. */
-export type ConvertAnswer = z.output<typeof holding.convertAnswer>;
+export type ConvertAnswer = z.output<typeof leaseSchemas.convertResponse>;
 /** Request body for changing a semaphore's permit count. */
-export type ResizeRequest = z.input<typeof holding.resizeBody>;
+export type ResizeRequest = z.input<typeof leaseSchemas.resizeBody>;
 /** Request body for extending multiple leases. */
-export type ExtendAllRequest = z.input<typeof holding.extendAllBody>;
+export type ExtendAllRequest = z.input<typeof leaseSchemas.extendAllBody>;
 /** Response to extending multiple leases. */
-export type ExtendAllAnswer = z.output<typeof holding.extendAllAnswer>;
+export type ExtendAllAnswer = z.output<typeof leaseSchemas.extendAllResponse>;
 /** Request body for releasing multiple leases. */
-export type ReleaseAllRequest = z.input<typeof holding.releaseAllBody>;
+export type ReleaseAllRequest = z.input<typeof leaseSchemas.releaseAllBody>;
 /** Request body for counting down a latch. */
-export type CountDownRequest = z.input<typeof holding.countDownBody>;
+export type CountDownRequest = z.input<typeof leaseSchemas.countDownBody>;
 /** Response to counting down a latch. */
-export type CountDownAnswer = z.output<typeof holding.countDownAnswer>;
+export type CountDownAnswer = z.output<typeof leaseSchemas.countDownResponse>;
 /** Request body for subscribing to waiter notifications. */
-export type WakeUpsRequest = z.input<typeof holding.wakeUpsBody>;
+export type WakeUpsRequest = z.input<typeof leaseSchemas.wakeUpsBody>;
 /** Response listing a lock's holders and waiters. */
-export type InspectionBody = z.output<typeof looking.inspection>;
+export type InspectionBody = z.output<typeof inspectSchemas.inspection>;
 /** Response listing a quorum's databases. */
-export type NodesBody = z.output<typeof looking.nodes>;
+export type NodesBody = z.output<typeof inspectSchemas.nodes>;
 /** One entry in a lock listing. */
-export type LockRow = z.output<typeof looking.lockRow>;
+export type LockRow = z.output<typeof inspectSchemas.lockRow>;
 /** Response containing one page of locks. */
-export type LockPageBody = z.output<typeof looking.lockPage>;
+export type LockPageBody = z.output<typeof inspectSchemas.lockPage>;
 /** Response containing lock history events. */
 export type HistoryBody = z.output<typeof history.history>;
 /** Response containing per-minute lock statistics. */
 export type OverviewBody = z.output<typeof history.overview>;
 /** Request body for force releasing a lock. */
-export type BreakRequest = z.input<typeof looking.breakBody>;
+export type BreakRequest = z.input<typeof inspectSchemas.breakBody>;
 /** Response to force releasing a lock. */
-export type BreakAnswer = z.output<typeof looking.breakAnswer>;
+export type BreakAnswer = z.output<typeof inspectSchemas.breakResponse>;
 /** Request body for starting a job or `once` attempt. */
 export type BeginTaskRequest = z.input<typeof tasks.beginBody>;
 /** Response indicating whether an attempt started. */
-export type BeginTaskAnswer = z.output<typeof tasks.beginAnswer>;
+export type BeginTaskAnswer = z.output<typeof tasks.beginResponse>;
 /** Request body for recording an attempt's outcome. */
 export type FinishTaskRequest = z.input<typeof tasks.finishBody>;
 /** Response to recording an attempt's outcome. */
-export type FinishTaskAnswer = z.output<typeof tasks.finishAnswer>;
+export type FinishTaskAnswer = z.output<typeof tasks.finishResponse>;
 /** Request body for reading task records. */
-export type LookAtTasksRequest = z.input<typeof tasks.lookBody>;
+export type LookAtTasksRequest = z.input<typeof tasks.readTasksBody>;
 /** Response containing task records. */
-export type LookAtTasksAnswer = z.output<typeof tasks.lookAnswer>;
+export type LookAtTasksAnswer = z.output<typeof tasks.readTasksResponse>;
 /** Response containing a job's latest runs. */
 export type JobHistoryBody = z.output<typeof jobs.jobHistory>;
 /** Response to allowing an occurrence to run again. */
-export type RunAgainAnswer = z.output<typeof jobs.againAnswer>;
+export type RunAgainAnswer = z.output<typeof jobs.runAgainResponse>;
 /** Request body for allowing multiple occurrences to run again. */
-export type RunManyAgainRequest = z.input<typeof jobs.manyAgainBody>;
+export type RunManyAgainRequest = z.input<typeof jobs.runManyAgainBody>;
 /** Response to allowing multiple occurrences to run again. */
-export type RunManyAgainAnswer = z.output<typeof jobs.manyAgainAnswer>;
+export type RunManyAgainAnswer = z.output<typeof jobs.runManyAgainResponse>;
 /** Response listing locks and jobs that appear stuck. */
-export type StuckBody = z.output<typeof history.stuck>;
+export type StuckBody = z.output<typeof history.stuckResponse>;
 /** Response containing one page of jobs. */
 export type JobPageBody = z.output<typeof jobs.jobPage>;
 /** Request body for creating an API key. */
@@ -94,6 +94,6 @@ export type Me = z.output<typeof accounts.me>;
 /** An audit log entry. */
 export type AuditEntry = z.output<typeof accounts.auditEntry>;
 /** A lock's holders and waiters, as reported by `POST /v1/watch`. */
-export type LockStateBody = z.output<typeof watching.lockState>;
+export type LockStateBody = z.output<typeof watchSchemas.lockState>;
 /** Response from `POST /v1/watch/once`. */
-export type LockStatesBody = z.output<typeof watching.lockStates>;
+export type LockStatesBody = z.output<typeof watchSchemas.lockStates>;

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
 import { wakeChannel } from "./acquire.ts";
-import { fence, hash, lockName, metadata, moment, user } from "./common-schemas.ts";
+import { fence, hash, lockName, metadata, timestamp, user } from "./common-schemas.ts";
 
 const names = z
   .array(lockName)
@@ -21,13 +21,15 @@ export const watchBody = z
   })
   .openapi("Watch", { example: { names: ["document:1", "document:2"] } });
 
-const person = {
+const participantFields = {
   hash,
   user: user.optional(),
   isYou: z.boolean().describe("Whether this is the user identified by your JWT."),
   mode: z.string(),
   metadata: metadata.optional(),
-  since: moment.describe("When the caller acquired the lock or joined the queue, in database server time."),
+  since: timestamp.describe(
+    "When the caller acquired the lock or joined the queue, in database server time.",
+  ),
 };
 
 const tookOver = z.boolean().optional().describe("True if the holder acquired the lock with `steal`.");
@@ -35,8 +37,8 @@ const tookOver = z.boolean().optional().describe("True if the holder acquired th
 export const lockState = z
   .object({
     name: lockName,
-    holders: z.array(z.object({ ...person, fence, tookOver })).describe("The first 20 holders."),
-    waiters: z.array(z.object(person)).describe("The first 20 waiters, in queue order."),
+    holders: z.array(z.object({ ...participantFields, fence, tookOver })).describe("The first 20 holders."),
+    waiters: z.array(z.object(participantFields)).describe("The first 20 waiters, in queue order."),
     waiting: z.int().min(0).describe("The total number of waiters."),
   })
   .openapi("LockState");

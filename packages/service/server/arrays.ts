@@ -1,4 +1,4 @@
-export function grouped<K, T>(items: readonly T[], toKey: (item: T) => K): Map<K, T[]> {
+export function groupBy<K, T>(items: readonly T[], toKey: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>();
   for (const item of items) {
     const group = groups.get(toKey(item));
@@ -8,7 +8,7 @@ export function grouped<K, T>(items: readonly T[], toKey: (item: T) => K): Map<K
   return groups;
 }
 
-export function inParts<T>(items: readonly T[], size: number): T[][] {
+export function chunk<T>(items: readonly T[], size: number): T[][] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) =>
     items.slice(i * size, (i + 1) * size),
   );

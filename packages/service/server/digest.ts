@@ -1,9 +1,9 @@
 import { systemClock } from "@holdfast/sdk";
-import { randomToken as drawToken, sha1 } from "@holdfast/sdk/internal";
+import { randomToken as generateToken, sha1 } from "@holdfast/sdk/internal";
 
 /** Returns 132 random bits as 22 base64url characters. */
 export function randomToken(): string {
-  return drawToken(systemClock);
+  return generateToken(systemClock);
 }
 
 /** The hash that identifies holders and waiters in inspections and the history. */

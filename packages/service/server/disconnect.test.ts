@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
-import { AS_OPERATOR, SOON, testApp } from "./test-service.ts";
+import { AS_OPERATOR, testApp, WAIT_OPTIONS } from "./test-service.ts";
 
 const { app } = testApp();
 
@@ -24,6 +24,6 @@ test.each([
     await nextTurn();
     collectGarbage();
     client.abort();
-    await vi.waitFor(() => expect(ended).toHaveBeenCalled(), SOON);
+    await vi.waitFor(() => expect(ended).toHaveBeenCalled(), WAIT_OPTIONS);
   },
 );

@@ -1,7 +1,7 @@
 import { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { lockService, type ServiceEvent } from "./index.ts";
-import { type Answer, expectProblem, newLock, SOON, send, testApp } from "./test-service.ts";
+import { expectProblem, newLock, send, type TestResponse, testApp, WAIT_OPTIONS } from "./test-service.ts";
 
 const service = testApp();
 
@@ -118,7 +118,10 @@ test("the since parameter accepts ISO 8601 as well as epoch milliseconds", async
   const since = async (moment: string) =>
     (await service.call("GET", `/v1/history?name=${name}&since=${encodeURIComponent(moment)}`)).json.events;
   // The history is written after the response.
-  await vi.waitFor(async () => expect(await since("2026-01-01T00:00:00+02:00")).toHaveLength(1), SOON);
+  await vi.waitFor(
+    async () => expect(await since("2026-01-01T00:00:00+02:00")).toHaveLength(1),
+    WAIT_OPTIONS,
+  );
   expect(await since("2026-01-01")).toHaveLength(1);
   expect(await since("9999-01-01T00:00:00Z")).toHaveLength(0);
   expect(await since(`${Date.now() + 60_000}`)).toHaveLength(0);
@@ -182,7 +185,7 @@ test("CORS allows preflights and responses for origins in allowedOrigins, and fo
       "access-control-request-method": "POST",
       "access-control-request-headers": names.join(),
     });
-  const allowed = ({ headers }: Answer) => headers.get("access-control-allow-origin");
+  const allowed = ({ headers }: TestResponse) => headers.get("access-control-allow-origin");
   for (const origin of [PAGE, "http://localhost:5173", "http://localhost"]) {
     const answer = await preflight(origin);
     expect([answer.status, allowed(answer)]).toEqual([204, origin]);

@@ -1,15 +1,15 @@
 import { replay, type StoredResponse } from "@holdfast/sdk/internal";
 import { afterEach, expect, test, vi } from "vitest";
-import { type Caller, callerOf, expectProblem, testService } from "./test-service.ts";
+import { expectProblem, type RecordingClient, recordingClient, testService } from "./test-service.ts";
 
 // Tests data written by a newer service version that was rolled back or is running concurrently.
 
 const service = testService();
 afterEach(() => vi.restoreAllMocks());
 
-function start(): { readonly caller: Caller; readonly namespace: string } {
+function start(): { readonly caller: RecordingClient; readonly namespace: string } {
   const options = service.options();
-  return { caller: callerOf({ ...options, keyCacheMs: 0 }), namespace: options.namespace };
+  return { caller: recordingClient({ ...options, keyCacheMs: 0 }), namespace: options.namespace };
 }
 
 async function rewrite(namespace: string, id: string, change: object): Promise<string> {
@@ -34,7 +34,7 @@ test("an API key with fields and scopes from a newer version grants only the sco
   expectProblem(acquire, 403, "forbidden");
   const { keys } = (await caller.call("GET", "/v1/keys")).json;
   expect(keys).toMatchObject([{ id, scopes: ["locks:read", "jobs:run"] }]);
-  caller.expectUntold("of-a-later-version");
+  caller.expectNoLeaks("of-a-later-version");
 
   // A key without the new scope can't manage this key.
   const admin = await caller.newKey({ scopes: ["locks:read", "locks:admin"] });

@@ -17,7 +17,7 @@ const BODY_WAIT_MS = 1000;
 
 /** Consumes the body. */
 export async function describeResponse({ status, body }: Response): Promise<string> {
-  return withExplanation(`HTTP ${status}`, describeErrorPage(body ? await readStart(body) : ""));
+  return withExplanation(`HTTP ${status}`, describeErrorPage(body ? await readBodyPrefix(body) : ""));
 }
 
 /** Returns "" unless the text is from one of Cloudflare's error pages. */
@@ -31,7 +31,7 @@ export function describeFetchError(error: unknown, url: string, token = "", body
 }
 
 /** Reads the start of a body, limited by size and time because the body may never end. */
-async function readStart(body: ReadableStream<Uint8Array>): Promise<string> {
+async function readBodyPrefix(body: ReadableStream<Uint8Array>): Promise<string> {
   const reader = body.getReader();
   const decoder = new TextDecoder();
   let text = "";

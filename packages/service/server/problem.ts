@@ -14,13 +14,13 @@ export interface ProblemExtras {
 }
 
 /** Errors where a quick retry may succeed. */
-const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
+const RETRYABLE_CODES = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
 /**
  * Matches the platform's error text in a message. That text always comes after "the connection failed" or "the request
  * failed", and after the system error code if there is one.
  */
-const EXPLANATION = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
+const PLATFORM_ERROR_PATTERN = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
 
 /** An error sent as `application/problem+json` (RFC 9457). Its message is visible to the caller. */
 export class Problem extends Error {
@@ -30,7 +30,7 @@ export class Problem extends Error {
   readonly logMessage: string;
 
   constructor(code: ProblemCode, detail: string, extras: ProblemExtras = {}) {
-    super(PROBLEMS[code].status >= 500 ? detail.replace(EXPLANATION, "$1.") : detail);
+    super(PROBLEMS[code].status >= 500 ? detail.replace(PLATFORM_ERROR_PATTERN, "$1.") : detail);
     this.logMessage = detail;
     this.name = "Problem";
     this.code = code;
@@ -57,7 +57,7 @@ export class Problem extends Error {
       status,
       headers: {
         "content-type": "application/problem+json",
-        ...(TEMPORARY.test(code) && { "retry-after": "1" }),
+        ...(RETRYABLE_CODES.test(code) && { "retry-after": "1" }),
         ...extras.headers,
       },
     });
@@ -81,7 +81,7 @@ export function misconfigured(detail: string): Problem {
 
 const REALM = 'Bearer realm="holdfast"';
 
-export function noToken(): Problem {
+export function missingToken(): Problem {
   return unauthorized(REALM, "Send the header Authorization: Bearer <API key or token>.");
 }
 
@@ -89,7 +89,7 @@ export function invalidToken(detail: string): Problem {
   return unauthorized(`${REALM}, error="invalid_token"`, detail);
 }
 
-export function lacksScope(scope: Scope): Problem {
+export function missingScope(scope: Scope): Problem {
   const challenge = `${REALM}, error="insufficient_scope", scope="${scope}"`;
   return new Problem("forbidden", `This request requires the ${scope} scope.`, {
     headers: { "www-authenticate": challenge },

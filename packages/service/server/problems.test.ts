@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { PROBLEMS, type ProblemCode } from "../protocol/index.ts";
 import { type LockServiceOptions, lockService } from "./index.ts";
-import { toProblem, unexpected } from "./instance/errors.ts";
-import { type Answer, expectProblem, newLock, newToken, send, testApp } from "./test-service.ts";
+import { formatUnexpectedError, toProblem } from "./instance/errors.ts";
+import { expectProblem, newLock, newToken, send, type TestResponse, testApp } from "./test-service.ts";
 
 const service = testApp({ history: false });
 const { post } = service;
@@ -18,7 +18,7 @@ async function keyWith(rights: object): Promise<Record<string, string>> {
   return { authorization: `Bearer ${json.key}` };
 }
 
-const provoked: Record<ProblemCode, () => Promise<Answer>> = {
+const provoked: Record<ProblemCode, () => Promise<TestResponse>> = {
   "malformed-json": () => post(`${newLock().path}/acquire`, "{"),
   "malformed-path": () => service.call("GET", "/v1/locks/%ff"),
   unauthorized: () => service.call("GET", newLock().path, undefined, { authorization: "Bearer nobody" }),
@@ -125,7 +125,7 @@ test("an unexpected error becomes a 500 and a one-line log of its location, both
   const problem = toProblem(error);
   expect(problem).toMatchObject({ status: 500, code: "internal" });
   expect(problem.message).not.toContain(SECRET);
-  expect(unexpected(error)).toMatch(/^TypeError at .*problems\.test\.ts:\d+.*$/);
-  for (const said of [unexpected(error), unexpected(SECRET), toProblem(SECRET).message])
+  expect(formatUnexpectedError(error)).toMatch(/^TypeError at .*problems\.test\.ts:\d+.*$/);
+  for (const said of [formatUnexpectedError(error), formatUnexpectedError(SECRET), toProblem(SECRET).message])
     expect(said).not.toContain(SECRET);
 });

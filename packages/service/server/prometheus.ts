@@ -1,7 +1,7 @@
 /** The text format of Prometheus, version 0.0.4. */
 export const CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-export function family(
+export function formatMetricFamily(
   metric: string,
   type: "counter" | "gauge" | "histogram",
   help: string,
@@ -14,7 +14,7 @@ export function family(
 export type Labels = Readonly<Record<string, string>>;
 
 /** No escaping needed: tenants use `a-z 0-9 -`, nodes use `A-Z a-z 0-9 _ . : -`, and other values are fixed. */
-export function sample(metric: string, labels: Labels, value: number): string {
+export function formatSample(metric: string, labels: Labels, value: number): string {
   const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
   return `${metric}{${pairs.join(",")}} ${value}`;
 }

@@ -4,14 +4,14 @@ import type { ExecutionContext, Hono } from "hono";
 import { afterAll, beforeAll, expect, vi } from "vitest";
 import type { AuditEntry, CreatedKey, CreateKeyRequest, LeaseBody } from "../protocol/index.ts";
 import { lockService } from "./app/lock-service.ts";
-import { type Recorded, record } from "./history/record.ts";
+import { type EventInput, record } from "./history/record.ts";
 import { Batch } from "./instance/batch.ts";
 import type { ServiceContext } from "./instance/context.ts";
 import { getService } from "./instance/service.ts";
 import { forTenant, type TenantContext } from "./instance/tenant.ts";
 import type { LockServiceOptions, Principal } from "./options/options.ts";
 
-export const OPERATOR = "the-operator's-own-key-of-these-tests";
+export const OPERATOR_KEY = "the-operator's-own-key-of-these-tests";
 
 export type TestOptions = LockServiceOptions & { readonly namespace: string };
 
@@ -22,13 +22,13 @@ export interface TestService {
 }
 
 /** For `vi.waitFor`. */
-export const SOON = { timeout: 20_000, interval: 50 };
+export const WAIT_OPTIONS = { timeout: 20_000, interval: 50 };
 
 /** Starts one gateway per test file and provides service options for it. */
 export function testService(): TestService {
   let engine: RunningEngine | undefined;
   let gateway: Gateway;
-  let services = 0;
+  let serviceCount = 0;
   beforeAll(async () => {
     engine = await realRedis()?.start();
     gateway = await startGateway({ port: 0, faults: true, adminToken: "admin-token", ...engine });
@@ -43,13 +43,13 @@ export function testService(): TestService {
     },
     options: () => ({
       redis: { url: gateway.url, token: "local-token" },
-      namespace: `test-${++services}`,
-      operatorKey: OPERATOR,
+      namespace: `test-${++serviceCount}`,
+      operatorKey: OPERATOR_KEY,
     }),
   };
 }
 
-export interface Answer {
+export interface TestResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly text: string;
@@ -57,27 +57,31 @@ export interface Answer {
   readonly json: any;
 }
 
-export interface Ask {
+export interface TestRequest {
   /** The bearer token; null for none. Default: the operator's key. */
   readonly token?: string | null;
   readonly body?: unknown;
   readonly headers?: Record<string, string>;
 }
 
-export function waitingFor(works: Promise<unknown>[]): ExecutionContext {
-  return { waitUntil: (work) => void works.push(work), passThroughOnException() {}, props: {} };
+export function createExecutionContext(backgroundTasks: Promise<unknown>[]): ExecutionContext {
+  return {
+    waitUntil: (promise) => void backgroundTasks.push(promise),
+    passThroughOnException() {},
+    props: {},
+  };
 }
 
 /** For streaming requests. */
-export const AS_OPERATOR = { headers: { authorization: `Bearer ${OPERATOR}` } };
+export const AS_OPERATOR = { headers: { authorization: `Bearer ${OPERATOR_KEY}` } };
 
 export async function send(
   app: Hono,
   method: string,
   path: string,
-  { token = OPERATOR, body, headers }: Ask = {},
+  { token = OPERATOR_KEY, body, headers }: TestRequest = {},
   context?: ExecutionContext,
-): Promise<Answer> {
+): Promise<TestResponse> {
   const request = {
     method,
     headers: {
@@ -98,35 +102,51 @@ export async function send(
   };
 }
 
-export async function complete(app: Hono, method: string, path: string, ask?: Ask): Promise<Answer> {
-  const works: Promise<unknown>[] = [];
-  const answer = await send(app, method, path, ask, waitingFor(works));
-  await Promise.all(works);
-  return answer;
+export async function sendAndWait(
+  app: Hono,
+  method: string,
+  path: string,
+  request?: TestRequest,
+): Promise<TestResponse> {
+  const backgroundTasks: Promise<unknown>[] = [];
+  const response = await send(app, method, path, request, createExecutionContext(backgroundTasks));
+  await Promise.all(backgroundTasks);
+  return response;
 }
 
-export function expectProblem(answer: Answer, status: number, code: string, challenge?: string): void {
-  const some = expect.stringMatching(/./);
-  const problem = { type: `urn:holdfast:problem:${code}`, title: some, status, code, detail: some };
-  expect(answer).toMatchObject({ status, json: problem });
-  expect(answer.headers.get("content-type")).toBe("application/problem+json");
-  if (challenge !== undefined) expect(answer.headers.get("www-authenticate")).toBe(challenge);
+export function expectProblem(
+  response: TestResponse,
+  status: number,
+  code: string,
+  challenge?: string,
+): void {
+  const nonEmptyString = expect.stringMatching(/./);
+  const problem = {
+    type: `urn:holdfast:problem:${code}`,
+    title: nonEmptyString,
+    status,
+    code,
+    detail: nonEmptyString,
+  };
+  expect(response).toMatchObject({ status, json: problem });
+  expect(response.headers.get("content-type")).toBe("application/problem+json");
+  if (challenge !== undefined) expect(response.headers.get("www-authenticate")).toBe(challenge);
 }
 
-export const INVALID_TOKEN = 'Bearer realm="holdfast", error="invalid_token"';
+export const INVALID_TOKEN_CHALLENGE = 'Bearer realm="holdfast", error="invalid_token"';
 
 export interface TestApp extends TestService {
   readonly app: Hono;
-  call(method: string, path: string, body?: unknown, headers?: Record<string, string>): Promise<Answer>;
-  post(path: string, body?: unknown, headers?: Record<string, string>): Promise<Answer>;
+  call(method: string, path: string, body?: unknown, headers?: Record<string, string>): Promise<TestResponse>;
+  post(path: string, body?: unknown, headers?: Record<string, string>): Promise<TestResponse>;
 }
 
-export function testApp(more: Partial<LockServiceOptions> = {}): TestApp {
+export function testApp(overrides: Partial<LockServiceOptions> = {}): TestApp {
   const service = testService();
-  let made: TestOptions | undefined;
+  let cachedOptions: TestOptions | undefined;
   const options = () => {
-    made ??= { ...service.options(), ...more };
-    return made;
+    cachedOptions ??= { ...service.options(), ...overrides };
+    return cachedOptions;
   };
   const app: Hono = lockService(options);
   const call: TestApp["call"] = (method, path, body, headers = {}) =>
@@ -142,17 +162,20 @@ export function testApp(more: Partial<LockServiceOptions> = {}): TestApp {
   };
 }
 
-let names = 0;
+let lockCount = 0;
 export function newLock(): { name: string; path: string } {
-  const name = `${crypto.randomUUID()}-${++names}`;
+  const name = `${crypto.randomUUID()}-${++lockCount}`;
   return { name, path: `/v1/locks/${name}` };
 }
 
 export const newToken = (): string => crypto.randomUUID();
 
-export async function readerOf({ call }: LockApp, ...prefixes: string[]): Promise<{ authorization: string }> {
-  const rights = { label: "reader", scopes: ["locks:read"], prefixes };
-  return { authorization: `Bearer ${(await call<CreatedKey>("POST", "/v1/keys", rights)).key}` };
+export async function createReaderHeaders(
+  { call }: LockApp,
+  ...prefixes: string[]
+): Promise<{ authorization: string }> {
+  const permissions = { label: "reader", scopes: ["locks:read"], prefixes };
+  return { authorization: `Bearer ${(await call<CreatedKey>("POST", "/v1/keys", permissions)).key}` };
 }
 
 /** A service whose requests are expected to succeed. */
@@ -164,13 +187,13 @@ export interface LockApp {
   /** The operator's tenant context, for functions that don't need a request. */
   readonly context: TenantContext;
   /** Records events as another caller and waits for the background writes. */
-  record(events: readonly Recorded[], principal?: Partial<Principal>): Promise<void>;
+  record(events: readonly EventInput[], principal?: Partial<Principal>): Promise<void>;
 }
 
 export function lockApp(options: LockServiceOptions): LockApp {
   const app: Hono = lockService(options);
   const call = async <T>(method: string, path: string, body?: object, headers = {}): Promise<T> => {
-    const { status, json, text } = await complete(app, method, path, { body, headers });
+    const { status, json, text } = await sendAndWait(app, method, path, { body, headers });
     if (status >= 300) throw new Error(`${method} ${path}: ${status} ${text}`);
     return (json ?? text) as T;
   };
@@ -187,7 +210,7 @@ export function lockApp(options: LockServiceOptions): LockApp {
     acquire: async (name, body) =>
       (await call<{ lease: LeaseBody }>("POST", `/v1/locks/${name}/acquire`, { waitMs: 0, ...body })).lease,
     async record(events, principal) {
-      const works: Promise<unknown>[] = [];
+      const backgroundTasks: Promise<unknown>[] = [];
       const variables: Record<string, unknown> = {
         service: getService(options),
         options,
@@ -195,9 +218,14 @@ export function lockApp(options: LockServiceOptions): LockApp {
         arrivedAt: performance.now(),
       };
       const get = (name: string) => variables[name];
-      const context = { var: variables, get, set() {}, executionCtx: waitingFor(works) };
+      const context = {
+        var: variables,
+        get,
+        set() {},
+        executionCtx: createExecutionContext(backgroundTasks),
+      };
       record(context as unknown as ServiceContext, events);
-      await Promise.all(works);
+      await Promise.all(backgroundTasks);
     },
   };
 }
@@ -207,41 +235,41 @@ export function fenceAt(ms: number): number {
 }
 
 /** A service that records all its responses, events, and logs. */
-export interface Caller {
+export interface RecordingClient {
   readonly app: Hono;
-  call(method: string, path: string, ask?: Ask): Promise<Answer>;
-  newKey(wanted?: Partial<CreateKeyRequest>, token?: string): Promise<CreatedKey>;
-  audit(ask?: Ask): Promise<AuditEntry[]>;
+  call(method: string, path: string, request?: TestRequest): Promise<TestResponse>;
+  newKey(overrides?: Partial<CreateKeyRequest>, token?: string): Promise<CreatedKey>;
+  audit(request?: TestRequest): Promise<AuditEntry[]>;
   /** Fails if a response, an event or a log contains one of the secrets. */
-  expectUntold(...secrets: string[]): void;
+  expectNoLeaks(...secrets: string[]): void;
 }
 
 /** All callers share this list, because a log line can't be attributed to one caller. */
 const logged: string[] = [];
 
-export function callerOf(options: LockServiceOptions): Caller {
+export function recordingClient(options: LockServiceOptions): RecordingClient {
   const output: string[] = [];
-  const note = (...parts: unknown[]) => void output.push(parts.map(format).join(" "));
+  const capture = (...parts: unknown[]) => void output.push(parts.map(format).join(" "));
   for (const level of ["log", "info", "warn", "error", "debug"] as const)
     vi.spyOn(console, level).mockImplementation((...parts) => void logged.push(parts.map(format).join(" ")));
-  const app: Hono = lockService({ ...options, onEvent: note });
-  const call = async (method: string, path: string, ask?: Ask): Promise<Answer> => {
-    const answer = await complete(app, method, `https://locks.example${path}`, ask);
-    note(answer.status, JSON.stringify([...answer.headers]), answer.text);
-    return answer;
+  const app: Hono = lockService({ ...options, onEvent: capture });
+  const call = async (method: string, path: string, request?: TestRequest): Promise<TestResponse> => {
+    const response = await sendAndWait(app, method, `https://locks.example${path}`, request);
+    capture(response.status, JSON.stringify([...response.headers]), response.text);
+    return response;
   };
   return {
     app,
     call,
-    async newKey(wanted = {}, token = OPERATOR) {
-      const body = { label: "test", scopes: ["locks:acquire", "locks:read"], ...wanted };
-      const answer = await call("POST", "/v1/keys", { token, body });
-      expect(answer.json).toMatchObject({ key: expect.any(String) });
+    async newKey(overrides = {}, token = OPERATOR_KEY) {
+      const body = { label: "test", scopes: ["locks:acquire", "locks:read"], ...overrides };
+      const response = await call("POST", "/v1/keys", { token, body });
+      expect(response.json).toMatchObject({ key: expect.any(String) });
       output.pop(); // Only this response may contain the key.
-      return answer.json;
+      return response.json;
     },
-    audit: async (ask) => (await call("GET", "/v1/audit", ask)).json.entries,
-    expectUntold(...secrets) {
+    audit: async (request) => (await call("GET", "/v1/audit", request)).json.entries,
+    expectNoLeaks(...secrets) {
       expect(output.length).toBeGreaterThan(0);
       for (const secret of secrets)
         expect([...output, ...logged].filter((text) => text.includes(secret))).toEqual([]);

@@ -2,6 +2,6 @@ import { systemClock } from "@holdfast/sdk";
 import { sleep } from "@holdfast/sdk/internal";
 
 /** Ends early if the signal aborts. */
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
+export function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
   return sleep(systemClock, ms, signal).catch(() => {});
 }

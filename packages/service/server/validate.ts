@@ -1,4 +1,4 @@
-import { takeBody } from "@holdfast/sdk/internal";
+import { bufferBody } from "@holdfast/sdk/internal";
 import type { z } from "@hono/zod-openapi";
 import type { MiddlewareHandler } from "hono";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
@@ -29,85 +29,86 @@ function parseJson(bytes: ArrayBuffer): unknown {
 /** Duplicate parameters are invalid. */
 export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output<T> {
   const searchParams = new URL(url).searchParams;
-  const rows = [...new Set(searchParams.keys())].map((key) => {
+  const entries = [...new Set(searchParams.keys())].map((key) => {
     const values = searchParams.getAll(key);
     return [key, values.length === 1 ? values[0] : values];
   });
-  return check(schema, Object.fromEntries(rows), "query");
+  return check(schema, Object.fromEntries(entries), "query");
 }
 
 /**
- * @param whole - The field name for errors that apply to the entire value.
- * @param problemOf - Default: a 422 listing all invalid fields.
+ * @param rootField - The field name for errors that apply to the entire value.
+ * @param toProblem - Default: a 422 listing all invalid fields.
  */
 export function check<T extends z.ZodType>(
   schema: T,
   value: unknown,
-  whole: string,
-  problemOf: (errors: readonly FieldError[]) => Problem = unprocessable,
+  rootField: string,
+  toProblem: (errors: readonly FieldError[]) => Problem = unprocessable,
 ): z.output<T> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
-  throw problemOf(result.error.issues.flatMap((issue) => fieldErrors(issue, whole)));
+  throw toProblem(result.error.issues.flatMap((issue) => fieldErrors(issue, rootField)));
 }
 
 /** @throws Problem `misconfigured`, listing the option's invalid settings but not their values. */
 export function checkOption<T extends z.ZodType>(schema: T, value: unknown, option: string): z.output<T> {
   return check(schema, value, "value", (errors) => {
-    const faults = errors.slice(0, 5).map(({ field, detail }) => `[${field}] ${detail}`);
-    return misconfigured(`${option} is invalid: ${faults.join(" ")}`);
+    const messages = errors.slice(0, 5).map(({ field, detail }) => `[${field}] ${detail}`);
+    return misconfigured(`${option} is invalid: ${messages.join(" ")}`);
   });
 }
 
 function fieldErrors(
   issue: z.core.$ZodIssue,
-  whole: string,
-  above: readonly PropertyKey[] = [],
+  rootField: string,
+  parentPath: readonly PropertyKey[] = [],
 ): FieldError[] {
-  const path = [...above, ...issue.path];
+  const path = [...parentPath, ...issue.path];
   if (issue.code === "unrecognized_keys")
     return issue.keys.slice(0, 8).map((key) => {
-      const shown = key.length > 64 ? `${key.slice(0, 64)}…` : key;
-      return { field: [...path, shown].join("."), detail: "is not a known field." };
+      const truncatedKey = key.length > 64 ? `${key.slice(0, 64)}…` : key;
+      return { field: [...path, truncatedKey].join("."), detail: "is not a known field." };
     });
-  const nearest = issue.code === "invalid_union" ? nearestForm(issue.errors) : undefined;
-  if (nearest) return nearest.flatMap((inner) => fieldErrors(inner, whole, path));
+  const closestIssues = issue.code === "invalid_union" ? closestVariant(issue.errors) : undefined;
+  if (closestIssues) return closestIssues.flatMap((inner) => fieldErrors(inner, rootField, path));
   // A non-numeric query parameter is coerced to NaN. Replace zod's "received NaN", since the caller never sent that.
   const isNumber = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
-  const field = path.length > 0 ? path.join(".") : whole;
+  const field = path.length > 0 ? path.join(".") : rootField;
   return [{ field, detail: isNumber ? `${issue.message}.` : "must be a number." }];
 }
 
 /** Picks the closest union variant among those that share a field with the value. */
-function nearestForm(forms: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] | undefined {
-  return forms
+function closestVariant(variants: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] | undefined {
+  return variants
     .filter((issues) => issues.some(({ path, code }) => path.length > 0 || code === "unrecognized_keys"))
     .sort((a, b) => a.length - b.length)[0];
 }
 
 /** @throws Problem `body-too-large`, before anything reads the body. */
-export const limitedBody: MiddlewareHandler = async (c, next) => {
-  const length = readLength(c.req.raw) ?? (await takeBody(c, LIMITS.bodyBytes))?.length;
+export const bodyLimit: MiddlewareHandler = async (c, next) => {
+  const length = readLength(c.req.raw) ?? (await bufferBody(c, LIMITS.bodyBytes))?.length;
   if (length === undefined || length > LIMITS.bodyBytes)
     throw new Problem("body-too-large", `The request body exceeds ${LIMITS.bodyBytes} bytes.`);
   await next();
 };
 
-const MAX_DISCARDED = 64 * 1_048_576;
+const MAX_DRAIN_BYTES = 64 * 1_048_576;
 
 /**
  * Reads and discards the body of a rejected request. Clients finish sending before they read the response. If the
  * service closed the connection early, they'd see a connection failure instead of the response.
  */
-export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
+export const drainRejectedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();
-  if (c.res.ok || (readLength(request) ?? MAX_DISCARDED) <= LIMITS.bodyBytes || request.body?.locked) return;
+  if (c.res.ok || (readLength(request) ?? MAX_DRAIN_BYTES) <= LIMITS.bodyBytes || request.body?.locked)
+    return;
   const reader = request.body?.getReader();
-  for (let size = 0; size <= MAX_DISCARDED; ) {
-    const part = await reader?.read().catch(() => undefined);
-    if (part === undefined || part.done) return;
-    size += part.value.length;
+  for (let size = 0; size <= MAX_DRAIN_BYTES; ) {
+    const chunk = await reader?.read().catch(() => undefined);
+    if (chunk === undefined || chunk.done) return;
+    size += chunk.value.length;
   }
 };
 

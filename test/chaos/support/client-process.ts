@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, vi } from "vitest";
 import { startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
-import { type Remote, startRemote } from "../../support/child-rpc.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../support/child-rpc.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import type { ClientCalls } from "./client-program.ts";
 
@@ -14,7 +14,7 @@ const run = promisify(execFile);
 
 /** A client in its own process. Requests received while frozen run when it resumes. */
 export interface ClientProcess extends AsyncDisposable {
-  readonly ask: Remote<ClientCalls>["call"];
+  readonly call: RemoteProcess<ClientCalls>["call"];
   /** Kills the process immediately and waits for it to exit. */
   kill(): Promise<void>;
   /** Freezes the process immediately and waits until it's stopped. */
@@ -25,7 +25,7 @@ export interface ClientProcess extends AsyncDisposable {
 /** @param url - The gateway's URL. */
 export async function startClientProcess(url: string): Promise<ClientProcess> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-client-"));
-  const remote = await startRemote<ClientCalls>(PROGRAM, "the client", {
+  const remote = await startRemoteProcess<ClientCalls>(PROGRAM, "the client", {
     args: [url, TOKEN],
     cwd: folder,
   });
@@ -48,11 +48,11 @@ export async function startClientProcess(url: string): Promise<ClientProcess> {
     );
   };
   return {
-    ask(name, ...args) {
-      const answer = remote.call(name, ...args);
+    call(name, ...args) {
+      const result = remote.call(name, ...args);
       // Nothing awaits requests to a killed process.
-      answer.catch(() => {});
-      return answer;
+      result.catch(() => {});
+      return result;
     },
     kill,
     async freeze() {

@@ -13,11 +13,11 @@ import { TOKEN } from "../../support/fixture.ts";
 import { startTcpProxy, type TcpProxy } from "../../support/tcp-proxy.ts";
 
 /** `client → toGateway → gateway → redis-server`: real processes dedicated to one test. */
-export interface Scene extends AsyncDisposable {
+export interface ChaosFixture extends AsyncDisposable {
   readonly server: RedisServer;
   /** The gateway URL for clients. */
   readonly url: string;
-  readonly toGateway: TcpProxy;
+  readonly gatewayProxy: TcpProxy;
   /** A direct connection to redis-server, which reconnects after a restart. */
   readonly redis: Redis;
   /** Creates an independent store. */
@@ -27,23 +27,23 @@ export interface Scene extends AsyncDisposable {
 }
 
 /** @param redisArgs - Additional arguments for `redis-server`. */
-export async function startScene(redisArgs: readonly string[] = []): Promise<Scene> {
+export async function startChaosFixture(redisArgs: readonly string[] = []): Promise<ChaosFixture> {
   await using stack = new AsyncDisposableStack();
   const server = stack.use(await startRedisServer({ args: redisArgs }));
   const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl: server.url });
   stack.defer(() => gateway.close());
-  const toGateway = stack.use(await startTcpProxy(gateway.port));
+  const gatewayProxy = stack.use(await startTcpProxy(gateway.port));
   const redis = new Redis({ port: server.port, retryStrategy: () => 20, maxRetriesPerRequest: null });
   // Connection errors are expected because tests stop the server.
   redis.on("error", () => {});
   stack.defer(() => redis.disconnect());
-  const url = `http://127.0.0.1:${toGateway.port}`;
-  const store: Scene["store"] = (options) => restStore({ url, token: TOKEN, ...options });
-  const owned = stack.move();
+  const url = `http://127.0.0.1:${gatewayProxy.port}`;
+  const store: ChaosFixture["store"] = (options) => restStore({ url, token: TOKEN, ...options });
+  const resources = stack.move();
   return {
     server,
     url,
-    toGateway,
+    gatewayProxy,
     redis,
     store,
     client(options) {
@@ -51,6 +51,6 @@ export async function startScene(redisArgs: readonly string[] = []): Promise<Sce
       const locks = createLocks({ store: store(options), onEvent: (event) => void events.push(event) });
       return { locks, events };
     },
-    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
 }

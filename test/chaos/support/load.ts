@@ -14,14 +14,14 @@ interface Hold {
 }
 
 /** Records when one lock's holders relied on their leases. */
-export class Holds {
+export class HoldRecorder {
   readonly all: Hold[] = [];
 
-  /** Records the period while `work` runs, capped at the lease's expiration. */
-  async during<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
+  /** Records the period while `fn` runs, capped at the lease's expiration. */
+  async during<T>(lease: Lease, fn: () => Promise<T>): Promise<T> {
     const from = Date.now();
     try {
-      return await work();
+      return await fn();
     } finally {
       this.all.push({ fence: lease.fence, from, until: Math.min(Date.now(), lease.expiresAt) });
     }
@@ -29,16 +29,18 @@ export class Holds {
 
   /** Expects one holder at a time, and increasing fencing tokens. */
   expectExclusive(): void {
-    const inTime = this.all.toSorted((a, b) => a.from - b.from || a.until - b.until);
-    expect(inTime.filter((hold, i) => inTime.slice(0, i).some(({ until }) => hold.from < until))).toEqual([]);
-    const fences = inTime.map(({ fence }) => fence);
+    const chronological = this.all.toSorted((a, b) => a.from - b.from || a.until - b.until);
+    expect(
+      chronological.filter((hold, i) => chronological.slice(0, i).some(({ until }) => hold.from < until)),
+    ).toEqual([]);
+    const fences = chronological.map(({ fence }) => fence);
     expect(fences).toEqual([...new Set(fences)].sort((a, b) => a - b));
   }
 }
 
 /** Clients that repeatedly acquire a lock until stopped. */
 export interface Load extends AsyncDisposable {
-  readonly holds: Holds;
+  readonly holds: HoldRecorder;
   /** All error codes, in order. */
   readonly failures: readonly string[];
   /** Resolves after this many more acquisitions. */
@@ -47,24 +49,24 @@ export interface Load extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
-const PATIENCE = { timeout: 15_000, interval: 2 };
+const WAIT_OPTIONS = { timeout: 15_000, interval: 2 };
 
-/** @param work - What each holder does. Defaults to a short sleep that creates contention. */
+/** @param fn - What each holder does. Defaults to a short sleep that creates contention. */
 export function startLoad(
   clients: readonly { readonly locks: Locks }[],
   name: string,
-  work: (lease: Lease) => Promise<void> = () => new Promise((resolve) => setTimeout(resolve, 2)),
+  fn: (lease: Lease) => Promise<void> = () => new Promise((resolve) => setTimeout(resolve, 2)),
   options: AcquireOptions = {},
 ): Load {
-  const holds = new Holds();
+  const holds = new HoldRecorder();
   const failures: string[] = [];
   let running = true;
 
-  async function cycle({ locks }: { readonly locks: Locks }): Promise<void> {
+  async function runClientLoop({ locks }: { readonly locks: Locks }): Promise<void> {
     while (running) {
       try {
         const lease = await locks.acquire(name, { waitMs: 15_000, ttlMs: 15_000, ...options });
-        await holds.during(lease, () => work(lease));
+        await holds.during(lease, () => fn(lease));
         await lease.release();
       } catch (error) {
         if (!(error instanceof HoldfastError)) throw error;
@@ -73,18 +75,18 @@ export function startLoad(
     }
   }
 
-  const cycles = Promise.all(clients.map(cycle));
-  cycles.catch(() => {});
+  const clientLoops = Promise.all(clients.map(runClientLoop));
+  clientLoops.catch(() => {});
   const stop = async () => {
     running = false;
-    await cycles;
+    await clientLoops;
   };
   return {
     holds,
     failures,
     async more(grants) {
-      const wanted = holds.all.length + grants;
-      await vi.waitFor(() => expect(holds.all.length).toBeGreaterThanOrEqual(wanted), PATIENCE);
+      const targetCount = holds.all.length + grants;
+      await vi.waitFor(() => expect(holds.all.length).toBeGreaterThanOrEqual(targetCount), WAIT_OPTIONS);
     },
     stop,
     [Symbol.asyncDispose]: stop,

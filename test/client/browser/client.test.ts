@@ -57,7 +57,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       page.evaluate(([name, options]) => tab.take(name, options), [name, options] as const);
     const want = (page: Page, name: string) => page.evaluate((name) => void tab.want(name), name);
     const found = async (name: string) => {
-      const { held, waiting } = await service.beside.inspect(name);
+      const { held, waiting } = await service.directLocks.inspect(name);
       return { held, waiting };
     };
     const until = (
@@ -80,7 +80,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     it("releases its locks and leaves all queues promptly when the user navigates away", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
-      await using _held = await service.beside.acquire(queue, { ttlMs: 60_000 });
+      await using _held = await service.directLocks.acquire(queue, { ttlMs: 60_000 });
       await take(page, name);
       await want(page, queue);
       await until(queue, { waiting: 1 });
@@ -102,7 +102,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     it("reports its lease as lost and rejoins the queue when restored from the back/forward cache", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
-      const held = await service.beside.acquire(queue, { ttlMs: 60_000 });
+      const held = await service.directLocks.acquire(queue, { ttlMs: 60_000 });
       await take(page, name);
       // Chromium won't cache a page that navigates away during the few milliseconds spent requesting a stream slot.
       const listening = page.waitForResponse((response) => response.url().endsWith("/v1/wake-ups"));
@@ -112,10 +112,10 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await page.goto(`${site.url}/elsewhere.html`);
       await until(name, { held: false }, SOON_MS);
       await until(queue, { waiting: 0 }, SOON_MS);
-      const next = await service.beside.acquire(name);
+      const next = await service.directLocks.acquire(name);
       await page.evaluate(() => history.back());
       const reported = (name: string, state: string) =>
-        vi.waitFor(() => expect(site.reported[name]).toBe(state), PATIENCE);
+        vi.waitFor(() => expect(site.reports[name]).toBe(state), PATIENCE);
       await reported(name, "lost: taken");
       expect(await next.release()).toBe("released");
       await until(queue, { waiting: 1 });
@@ -141,7 +141,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     it("releases a worker's locks and leaves its queues when the worker is terminated", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
-      await using _held = await service.beside.acquire(queue, { ttlMs: 60_000 });
+      await using _held = await service.directLocks.acquire(queue, { ttlMs: 60_000 });
       await page.evaluate(([name, queue]) => tab.startWorker(name, queue), [name, queue] as const);
       expect([await found(name), await found(queue)]).toMatchObject([{ held: true }, { waiting: 1 }]);
       await page.evaluate(() => tab.terminate());
@@ -162,7 +162,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
 
       it("shows the queue position and then the lease, and sends only one acquire request in StrictMode", async () => {
         const ahead = [0, 1].map(() => service.client().client);
-        const first = await service.beside.acquire(name, { ttlMs: 60_000 });
+        const first = await service.directLocks.acquire(name, { ttlMs: 60_000 });
         const turns = [];
         for (const [i, client] of ahead.entries()) {
           turns.push(client.acquire(name, { waitMs: 60_000, ttlMs: 60_000 }));
@@ -185,7 +185,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       it("uses a default TTL of at most 15 s", async () => {
         const page = await open("react", { name, ttl: "" });
         await shows(page, `${name} held`);
-        const [holder] = (await service.beside.inspect(name)).holders;
+        const [holder] = (await service.directLocks.inspect(name)).holders;
         expect(holder?.expiresAt).toBeGreaterThan(Date.now());
         expect(holder?.expiresAt).toBeLessThanOrEqual(Date.now() + 15_000);
       });
@@ -214,7 +214,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       it("reports the lock as lost after a force-release or network outage, and reacquires it on retry", async () => {
         const page = await open("react", { name, ttl: "4000" });
         await shows(page, `${name} held`);
-        expect(await service.beside.forceRelease(name)).toBe(true);
+        expect(await service.directLocks.forceRelease(name)).toBe(true);
         await shows(page, `${name} lost taken`);
         await page.click("#retry");
         await shows(page, `${name} held`);

@@ -1,14 +1,14 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { type AnyBrowser, type AnyTab, BROWSERS } from "../../support/cross-browser.ts";
+import { BROWSERS, type TestBrowser, type TestTab } from "../../support/cross-browser.ts";
 import { KEY, type RunningService, startService } from "../service.ts";
 import { startNetwork } from "./one-editor/network.ts";
-import type { EveryBrowserPage } from "./pages/cross-browser.ts";
+import type { CrossBrowserPage } from "./pages/cross-browser.ts";
 import { type Site, startSite } from "./site.ts";
 
 // Smoke tests for Chromium, Firefox, and WebKit against a cross-origin lock service. Leases last ten minutes, so even
 // on a slow machine, only a release can free a lock.
 
-declare const page: EveryBrowserPage;
+declare const page: CrossBrowserPage;
 
 const PATIENCE = { timeout: 40_000, interval: 50 };
 
@@ -21,18 +21,18 @@ beforeAll(async () => {
 });
 afterAll(() => stack.disposeAsync());
 
-const shows = (tab: AnyTab, name: string, state: string) =>
+const shows = (tab: TestTab, name: string, state: string) =>
   vi.waitFor(async () => expect(await tab.evaluate((name) => page.state(name), name)).toBe(state), PATIENCE);
 const until = (name: string, expected: { held?: boolean; waiting?: number }) =>
-  vi.waitFor(async () => expect(await service.beside.inspect(name)).toMatchObject(expected), PATIENCE);
+  vi.waitFor(async () => expect(await service.directLocks.inspect(name)).toMatchObject(expected), PATIENCE);
 
 /**
  * Gives a tab leases from both clients, a Web Lock, and a queue entry. The returned function waits until they're all
  * gone.
  */
-async function takeOneOfEach(tab: AnyTab): Promise<() => Promise<void>> {
+async function takeOneOfEach(tab: TestTab): Promise<() => Promise<void>> {
   const held = [service.name(), service.name(), service.name(), service.name()] as const;
-  const { name: queue } = await service.beside.acquire(service.name(), { ttlMs: 600_000 });
+  const { name: queue } = await service.directLocks.acquire(service.name(), { ttlMs: 600_000 });
   await tab.evaluate(
     ([first, further, second, webLock], queue) => {
       for (const name of [first, further, queue]) page.acquire(name);
@@ -56,8 +56,8 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
     `the client in ${browserName}`,
     { timeout: 180_000 },
     () => {
-      let browser: AnyBrowser;
-      const openTabs = new Set<AnyTab>();
+      let browser: TestBrowser;
+      const openTabs = new Set<TestTab>();
       beforeAll(async () => {
         browser = await start();
       });
@@ -66,14 +66,14 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
       });
       afterAll(() => browser?.close());
 
-      async function open(serviceUrl = service.url): Promise<AnyTab> {
+      async function open(serviceUrl = service.url): Promise<TestTab> {
         const query = new URLSearchParams({ service: serviceUrl, key: KEY });
-        const tab = await browser.open(`${site.url}/every-browser.html?${query}`);
+        const tab = await browser.open(`${site.url}/cross-browser.html?${query}`);
         openTabs.add(tab);
         await vi.waitUntil(() => tab.evaluate(() => "page" in globalThis), PATIENCE);
         return tab;
       }
-      function close(tab: AnyTab): Promise<void> {
+      function close(tab: TestTab): Promise<void> {
         openTabs.delete(tab);
         return tab.close();
       }
@@ -114,7 +114,7 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         await using network = await startNetwork(service.url, () => {});
         const tab = await open(network.url);
         const kept = service.name();
-        const awaited = await service.beside.acquire(service.name(), { ttlMs: 600_000 });
+        const awaited = await service.directLocks.acquire(service.name(), { ttlMs: 600_000 });
         await tab.evaluate((name) => page.acquire(name), awaited.name);
         await shows(tab, awaited.name, "queued");
         await tab.evaluate((name) => page.acquire(name, { ttlMs: 8000 }), kept);

@@ -3,15 +3,15 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
 import { startRealChromium } from "../../support/real-browsers.ts";
 import { type RunningService, startService } from "../service.ts";
 import { ISSUER } from "../tokens.ts";
-import type { Lab } from "./pages/renewal.ts";
+import type { RenewalPage } from "./pages/renewal.ts";
 import { type Site, startSite } from "./site.ts";
 
-declare const lab: Lab;
+declare const renewalPage: RenewalPage;
 
-export const PATIENCE = { timeout: 30_000, interval: 50 };
+export const WAIT_OPTIONS = { timeout: 30_000, interval: 50 };
 
 /** Starts Chromium with `pages/renewal.ts` and a cross-origin lock service for one test file. */
-export function useLab() {
+export function setupRenewalFixture() {
   const stack = new AsyncDisposableStack();
   let site: Site;
   let service: RunningService;
@@ -37,12 +37,18 @@ export function useLab() {
     /** Opens a tab, which hides earlier tabs, or a window, which doesn't. */
     async open(query: Record<string, string> = {}, type: "tab" | "window" = "tab"): Promise<Page> {
       const page = await context.newPage({ type });
-      await page.goto(`${site.url}/lab.html?${new URLSearchParams({ service: service.url, ...query })}`);
+      await page.goto(`${site.url}/renewal.html?${new URLSearchParams({ service: service.url, ...query })}`);
       return page;
     },
-    shows: (page: Page, status: string) =>
-      vi.waitFor(async () => expect(await page.evaluate(() => lab.shown())).toBe(status), PATIENCE),
-    until: (name: string, expected: { held?: boolean; waiting?: number }) =>
-      vi.waitFor(async () => expect(await service.beside.inspect(name)).toMatchObject(expected), PATIENCE),
+    waitForStatus: (page: Page, status: string) =>
+      vi.waitFor(
+        async () => expect(await page.evaluate(() => renewalPage.shown())).toBe(status),
+        WAIT_OPTIONS,
+      ),
+    waitForLock: (name: string, expected: { held?: boolean; waiting?: number }) =>
+      vi.waitFor(
+        async () => expect(await service.directLocks.inspect(name)).toMatchObject(expected),
+        WAIT_OPTIONS,
+      ),
   };
 }

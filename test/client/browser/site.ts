@@ -1,14 +1,14 @@
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { bundleApp } from "../../support/bundle.ts";
-import { type Serving, serve } from "../../support/serve.ts";
+import { type RunningServer, serve } from "../../support/serve.ts";
 import { signToken } from "../tokens.ts";
 
-const PAGES = ["tab", "worker", "react", "lab", "every-browser"];
+const PAGES = ["tab", "worker", "react", "renewal", "cross-browser"];
 
-export interface Site extends Serving {
+export interface Site extends RunningServer {
   /** Each page's latest report. */
-  readonly reported: Record<string, string>;
+  readonly reports: Record<string, string>;
 }
 
 /** Serves `pages/`, bundled like an application. */
@@ -23,19 +23,19 @@ export async function startSite(): Promise<Site> {
     );
   }
   files.set("/elsewhere.html", "<!doctype html><title>elsewhere</title>");
-  const reported: Record<string, string> = {};
-  const serving = await serve(async (request, response) => {
+  const reports: Record<string, string> = {};
+  const server = await serve(async (request, response) => {
     const { pathname: path, searchParams } = new URL(request.url ?? "/", "http://site");
     if (path === "/token")
       return response.end(await signToken("ann", { seconds: Number(searchParams.get("seconds")) }));
     if (searchParams.has("noWorkers")) response.setHeader("content-security-policy", "worker-src 'none'");
     if (request.method === "POST") {
-      Object.assign(reported, await json(request));
+      Object.assign(reports, await json(request));
       return response.writeHead(204).end();
     }
     const type = path.endsWith(".js") ? "text/javascript" : "text/html";
     const file = files.get(path);
     return response.writeHead(file === undefined ? 404 : 200, { "content-type": type }).end(file ?? "");
   });
-  return { ...serving, reported };
+  return { ...server, reports };
 }

@@ -1,22 +1,23 @@
 import { describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { freeze, visibilityOf } from "../../support/real-browsers.ts";
-import type { Lab } from "./pages/renewal.ts";
-import { PATIENCE, useLab } from "./renewal-fixture.ts";
+import type { RenewalPage } from "./pages/renewal.ts";
+import { setupRenewalFixture, WAIT_OPTIONS } from "./renewal-fixture.ts";
 
-declare const lab: Lab;
+declare const lab: RenewalPage;
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout: 90_000 }, () => {
-  const scene = useLab();
+  const scene = setupRenewalFixture();
 
   async function holding(options: { idleMs?: number } = {}) {
     const name = scene.service.name();
     const page = await scene.open();
     await page.evaluate((name, options) => lab.render(name, options), name, options);
-    await scene.shows(page, "held");
+    await scene.waitForStatus(page, "held");
     return { page, name };
   }
-  const takeNext = (name: string) => scene.service.beside.acquire(name, { ttlMs: 60_000, waitMs: 30_000 });
+  const takeNext = (name: string) =>
+    scene.service.directLocks.acquire(name, { ttlMs: 60_000, waitMs: 30_000 });
 
   it("becomes idle immediately when lease.release() is called directly", async () => {
     const { page } = await holding();
@@ -31,7 +32,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   it("reports the lock as lost after maxHoldMs, even if that is shorter than the default ttlMs", async () => {
     const page = await scene.open();
     await page.evaluate((name) => lab.render(name, { renew: { maxHoldMs: 3000 } }), scene.service.name());
-    await scene.shows(page, "lost");
+    await scene.waitForStatus(page, "lost");
   });
 
   it("does not report its old lease as held when a hidden <Activity> becomes visible again", async () => {
@@ -40,7 +41,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const next = await takeNext(name);
     expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
     await next.release();
-    await scene.shows(page, "held");
+    await scene.waitForStatus(page, "held");
   });
 
   it("does not report its old lease as held when the lock name changes and then changes back", async () => {
@@ -55,16 +56,16 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const page = await scene.open();
     await page.setOfflineMode(true);
     await page.evaluate((name) => lab.render(name), scene.service.name());
-    await scene.shows(page, "offline");
+    await scene.waitForStatus(page, "offline");
     await page.setOfflineMode(false);
-    await scene.shows(page, "held");
+    await scene.waitForStatus(page, "held");
   });
 
   it("fails if the network does not come back within waitMs", async () => {
     const page = await scene.open();
     await page.setOfflineMode(true);
     await page.evaluate((name) => lab.render(name, { waitMs: 2000 }), scene.service.name());
-    await scene.shows(page, "failed");
+    await scene.waitForStatus(page, "failed");
   });
 
   it("keeps its queue position if takeOver() is rejected for lack of permission", async () => {
@@ -72,10 +73,10 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const other = await takeNext(name);
     const page = await scene.open();
     await page.evaluate((name) => lab.render(name), name);
-    await scene.until(name, { waiting: 1 });
+    await scene.waitForLock(name, { waiting: 1 });
     await expect(page.evaluate(() => lab.lock?.takeOver())).rejects.toThrow("locks:take-over");
     await other.release();
-    await scene.shows(page, "held");
+    await scene.waitForStatus(page, "held");
   });
 
   it("never reports held for a lease that was granted and expired while the tab was frozen", async () => {
@@ -83,25 +84,28 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const first = await takeNext(name);
     const page = await scene.open();
     await page.evaluate((name) => lab.render(name, { ttlMs: 3000 }), name);
-    await vi.waitFor(async () => expect(await page.evaluate(() => lab.lock?.holder)).toBeDefined(), PATIENCE);
+    await vi.waitFor(
+      async () => expect(await page.evaluate(() => lab.lock?.holder)).toBeDefined(),
+      WAIT_OPTIONS,
+    );
     await scene.open();
     const resume = await freeze(page);
     await first.release();
     await takeNext(name);
     await resume();
-    await scene.until(name, { waiting: 1 });
+    await scene.waitForLock(name, { waiting: 1 });
     expect(await page.evaluate(() => [...lab.statuses])).not.toContain("held");
   });
 
   it('saves and releases the lock after idleMs, with the reason "inactivity"', async () => {
     const { page, name } = await holding({ idleMs: 3000 });
-    await scene.shows(page, "idle");
+    await scene.waitForStatus(page, "idle");
     const state = await page.evaluate(() => ({
       saves: lab.saves,
       reason: lab.lock?.status === "idle" && lab.lock.reason,
     }));
     expect(state).toEqual({ saves: [true], reason: "inactivity" });
-    await scene.until(name, { held: false });
+    await scene.waitForLock(name, { held: false });
   });
 
   it("leaves the queue after idleMs in a hidden tab, but not in a visible tab", async () => {
@@ -109,11 +113,11 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const [seen, forgotten] = [await scene.open({}, "window"), await scene.open({}, "window")];
     for (const page of [seen, forgotten])
       await page.evaluate((name) => lab.render(name, { idleMs: 1000 }), name);
-    await scene.until(name, { waiting: 2 });
+    await scene.waitForLock(name, { waiting: 2 });
     await scene.open();
     expect([await visibilityOf(seen), await visibilityOf(forgotten)]).toEqual(["visible", "hidden"]);
-    await scene.shows(forgotten, "idle");
-    await scene.until(name, { waiting: 1 });
-    await scene.shows(seen, "waiting");
+    await scene.waitForStatus(forgotten, "idle");
+    await scene.waitForLock(name, { waiting: 1 });
+    await scene.waitForStatus(seen, "waiting");
   });
 });

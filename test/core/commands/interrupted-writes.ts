@@ -7,15 +7,15 @@ type IsTarget = (commands: readonly (readonly string[])[]) => boolean;
  * Runs the scenario, interrupting a script after 0, 1, 2 … commands. Returns the number of interruption points and the
  * distinct outcomes.
  */
-export async function atEveryPoint<T>(
+export async function interruptAtEveryPoint<T>(
   { gateway: { faults } }: Fixture,
-  scene: (stop: (isTarget: IsTarget) => void) => Promise<T>,
+  scenario: (interrupt: (isTarget: IsTarget) => void) => Promise<T>,
 ): Promise<{ readonly points: number; readonly outcomes: readonly T[] }> {
   const outcomes = new Set<T>();
   for (let afterCalls = 0; ; afterCalls++) {
-    const stop = (isTarget: IsTarget) =>
+    const interrupt = (isTarget: IsTarget) =>
       faults.inject({ action: "stop-script", afterCalls, when: ({ commands }) => isTarget(commands) });
-    outcomes.add(await scene(stop));
+    outcomes.add(await scenario(interrupt));
     if (!faults.lastScript?.stopped) return { points: afterCalls, outcomes: [...outcomes] };
   }
 }

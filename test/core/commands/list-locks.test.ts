@@ -9,9 +9,9 @@ import {
 } from "../../../packages/sdk/core/commands/index.ts";
 import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { everyPage } from "../../support/pagination.ts";
+import { readAllPages } from "../../support/pagination.ts";
 import { serverMicros } from "../../support/server-state.ts";
-import { eventually, PATIENCE, restOptions } from "../waiting/queue.ts";
+import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/queue.ts";
 
 let namespaces = 0;
 
@@ -21,7 +21,7 @@ function inNewNamespace(fixture: Fixture) {
   const network = faultyFetch();
   const store = restStore({ ...restOptions(fixture), fetch: network.fetch });
   async function all(options: SurveyOptions = {}): Promise<SurveyedLock[]> {
-    const pages = await everyPage((from) => survey(store, namespace, { ...options, ...from }));
+    const pages = await readAllPages((from) => survey(store, namespace, { ...options, ...from }));
     // A lock can appear on two pages.
     const found = new Map(pages.flat().map((lock) => [lock.name, lock]));
     return [...found.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -106,7 +106,7 @@ onEveryEngine("survey", (fixture) => {
           { name: "mutex", used: 0, holders: 0, holder: undefined, lastFence: over[0]?.fence },
           { name: "pool", used: 1, holders: 1, holder: { since: Math.floor(lasting.fence / 1000) } },
         ]),
-      PATIENCE,
+      WAIT_OPTIONS,
     );
     expect(await records()).toEqual(before);
     expect(await locks.inspect("pool")).toMatchObject({ used: 1, holders: [{ fence: lasting.fence }] });
@@ -133,7 +133,7 @@ onEveryEngine("survey", (fixture) => {
     await Promise.all(
       Array.from({ length: 300 }, (_, i) => command("SET", `other:${namespace}:${i}`, "x", "PX", "60000")),
     );
-    const pages = await everyPage((from) => survey(store, namespace, { ...from, limit: 10 }));
+    const pages = await readAllPages((from) => survey(store, namespace, { ...from, limit: 10 }));
     expect(namesOf(pages.flat())).toContain("only");
     const keys = Number(await command("DBSIZE"));
     expect(pages.length).toBeLessThanOrEqual(keys / 50);
@@ -173,7 +173,7 @@ onEveryEngine("survey", (fixture) => {
         return store.run(script, keys, ...rest);
       },
     };
-    const pages = await everyPage((from) => survey(scanning, namespace, from));
+    const pages = await readAllPages((from) => survey(scanning, namespace, from));
     const found = pages.flat();
     expect([...new Set(namesOf(found))].sort()).toEqual(names);
     expect(asked.length).toBeLessThanOrEqual(pages.length);

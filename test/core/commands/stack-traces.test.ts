@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
-import { named } from "../../properties/calls.ts";
+import { namedLockCalls } from "../../properties/calls.ts";
 import { type Client, type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 
@@ -63,7 +63,7 @@ async function errorOfThisLine(call: Call, locks: Locks, name: string): Promise<
 
 onEveryEngine("error stack traces include the call site", (fixture) => {
   describe.each(Object.entries(failures))("when %s", (_, [code, prepare]) => {
-    it.each(Object.entries(named))("%s", async (_, call) => {
+    it.each(Object.entries(namedLockCalls))("%s", async (_, call) => {
       const client = fixture.client({ timeoutMs: 100 });
       const name = fixture.name();
       prepare(client, fixture, name);

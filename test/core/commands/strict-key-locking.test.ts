@@ -5,7 +5,7 @@ import { survey } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { everyPage, listPages } from "../../support/pagination.ts";
+import { listPages, readAllPages } from "../../support/pagination.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { eventually } from "../waiting/queue.ts";
 
@@ -34,7 +34,7 @@ describe.each(Object.entries(stores))(
       await locks.semaphore("other", { permits: 3 }).acquire({ weight: 2 });
 
       const listed = (await listPages(locks, { prefix: "report-", limit: 10 })).flat();
-      const surveyed = (await everyPage((from) => survey(store, kind, { limit: 10, ...from }))).flat();
+      const surveyed = (await readAllPages((from) => survey(store, kind, { limit: 10, ...from }))).flat();
       const held = listed.filter((lock) => lock.held).map(({ name }) => name);
       expect([...new Set(held)].sort()).toEqual(names);
       expect(Object.fromEntries(surveyed.map(({ name, used }) => [name, used]))).toEqual({

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { RecordedRequest } from "../../../packages/dev/testing/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
-import { atEveryPoint, outcomeOf } from "./interrupted-writes.ts";
+import { interruptAtEveryPoint, outcomeOf } from "./interrupted-writes.ts";
 
 // Tests the fault guarantees shared by `update` and `transaction`. Their own folders cover the rest.
 
@@ -241,7 +241,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
     });
 
     it("P13 an interrupted write reports unknown-outcome, not lost, if its lock is force-released before the retry", async () => {
-      const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+      const { outcomes } = await interruptAtEveryPoint(fixture, async (stop) => {
         const { names, key } = scene();
         const { locks } = await client(async (url, init) => {
           const response = await fetch(url, init);

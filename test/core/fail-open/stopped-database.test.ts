@@ -5,7 +5,7 @@ import { createLocks, restStore, type Store } from "../../../packages/sdk/core/i
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { captureWarnings, outcomeOf, STOPPED } from "./support.ts";
+import { captureWarnings, outcomeOf, RATE_LIMITED_ERRORS } from "./support.ts";
 
 captureWarnings();
 
@@ -29,7 +29,7 @@ onEveryEngine("lockedIfPossible on a database that Upstash has stopped", (f) => 
     expect(Date.now() - started, "other calls keep retrying").toBeGreaterThan(19_000);
   }
 
-  describe.each(STOPPED)("%s", (error) => {
+  describe.each(RATE_LIMITED_ERRORS)("%s", (error) => {
     describe.each(Object.entries(HTTP_STORES))("over %s", (_, create) => {
       it.each([200, 400, 401, 402, 403, 413, 429, 503])(
         "runs without a lease if the error comes with HTTP %i",

@@ -6,11 +6,11 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 
 export const ALWAYS = { times: Number.POSITIVE_INFINITY };
-export const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
+export const QUOTA_ERROR = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
 const RATE_LIMITED =
   "Your database has been temporarily rate-limited, please contact support for further details.";
 /** Both forms of the error from a database that Upstash has stopped. */
-export const STOPPED = [RATE_LIMITED, `ERR ${RATE_LIMITED}`] as const;
+export const RATE_LIMITED_ERRORS = [RATE_LIMITED, `ERR ${RATE_LIMITED}`] as const;
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export function captureWarnings(): void {
@@ -26,8 +26,10 @@ export async function outcomeOf(
   name: string,
   options: LockedIfPossibleOptions = {},
 ): Promise<string> {
-  const work = vi.fn((lease: unknown) => (lease ? "locked" : "unlocked"));
-  const outcome = await lockedIfPossible(locks, name, options, work).catch((error) => error.code as string);
-  expect(work).toHaveBeenCalledTimes(outcome === "locked" || outcome === "unlocked" ? 1 : 0);
+  const callback = vi.fn((lease: unknown) => (lease ? "locked" : "unlocked"));
+  const outcome = await lockedIfPossible(locks, name, options, callback).catch(
+    (error) => error.code as string,
+  );
+  expect(callback).toHaveBeenCalledTimes(outcome === "locked" || outcome === "unlocked" ? 1 : 0);
   return outcome;
 }

@@ -1,8 +1,8 @@
 import { Miniflare } from "miniflare";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { documented } from "../../../tools/support/markdown.ts";
+import { readCodeBlocks } from "../../../tools/support/markdown.ts";
 
-const [shown = ""] = documented("guides/fenced-writes.md", "js");
+const [shown = ""] = readCodeBlocks("guides/fenced-writes.md", "js");
 
 /** Exposes the documented class as `POST /<method>/<id>` with JSON arguments. */
 const worker = `${shown}

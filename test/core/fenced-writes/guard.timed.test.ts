@@ -2,7 +2,7 @@ import { DatabaseSync } from "node:sqlite";
 import { expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createGuard, createLocks, restStore } from "../../../packages/sdk/core/index.ts";
-import { documented } from "../../../tools/support/markdown.ts";
+import { readCodeBlocks } from "../../../tools/support/markdown.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { lastRequest } from "../waiting/queue.ts";
 
@@ -222,7 +222,7 @@ onEveryEngine("fenced writes: keys that hold unexpected data", (f) => {
   );
 });
 
-const [table = "", update = "", upsert = ""] = documented("guides/fenced-writes.md", "sql");
+const [table = "", update = "", upsert = ""] = readCodeBlocks("guides/fenced-writes.md", "sql");
 
 onEveryEngine("fenced writes: the SQL from the documentation", (f) => {
   /** Sets up a table, two ways to write to it, a paused lock holder, and its successor. */

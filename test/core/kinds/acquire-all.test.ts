@@ -7,7 +7,7 @@ import {
   digestRequests,
   enqueue,
   eventually,
-  onEveryWay,
+  onEveryWaitMode,
   readState,
   scriptRequests,
   untilWaiting,
@@ -16,7 +16,7 @@ import {
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;
 
-onEveryWay("acquireAll", (fixture, client) => {
+onEveryWaitMode("acquireAll", (fixture, client) => {
   const names = (count: number) => Array.from({ length: count }, () => fixture.name());
 
   it("acquires free locks in one request, as a single lease", async () => {

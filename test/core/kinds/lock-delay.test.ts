@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { enqueue, eventually, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
+import { enqueue, eventually, grantedAt, onEveryWaitMode, readState } from "../waiting/queue.ts";
 
 const TTL_MS = 600;
 const DELAY_MS = 700;
 
-onEveryWay("lockDelayMs", (fixture, client) => {
+onEveryWaitMode("lockDelayMs", (fixture, client) => {
   const options = { ttlMs: TTL_MS, lockDelayMs: DELAY_MS };
   const untilExpired = (lease: Lease) => eventually(() => lease.signal.aborted, true);
 

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { type Lease, LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { enqueue, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
+import { enqueue, grantedAt, onEveryWaitMode, readState } from "../waiting/queue.ts";
 
 onEveryEngine("read/write lock downgrades and upgrades", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);
@@ -81,7 +81,7 @@ onEveryEngine("read/write lock downgrades and upgrades", (fixture) => {
   });
 });
 
-onEveryWay("read/write locks", (fixture, client) => {
+onEveryWaitMode("read/write locks", (fixture, client) => {
   const read = (name: string, options = {}) => client().locks.readWrite(name).read.acquire(options);
   const write = (name: string, options = {}) => client().locks.readWrite(name).write.acquire(options);
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { enqueue, killableNetwork, lastRequest, onEveryWay, readState } from "../waiting/queue.ts";
+import { enqueue, killableNetwork, lastRequest, onEveryWaitMode, readState } from "../waiting/queue.ts";
 
-onEveryWay("resizing a semaphore", (fixture, client) => {
+onEveryWaitMode("resizing a semaphore", (fixture, client) => {
   const semaphore = (name: string, permits: number) => client().locks.semaphore(name, { permits });
   const mismatch = { code: "kind-mismatch" };
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { sleep } from "../../../packages/sdk/core/clock.ts";
-import { connect, settled } from "../../lua/interrupted/clients.ts";
+import { connect, runUntilSettled } from "../../lua/interrupted/clients.ts";
 
 it("latch.wait() without notifications polls one last time before it times out", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
@@ -12,5 +12,5 @@ it("latch.wait() without notifications polls one last time before it times out",
   const opening = sleep(counter.clock, 400).then(() =>
     connect(counter, false).latch("ready", options).countDown(100),
   );
-  expect(await settled(simulation, Promise.all([waiting, opening]))).toEqual([undefined, 0]);
+  expect(await runUntilSettled(simulation, Promise.all([waiting, opening]))).toEqual([undefined, 0]);
 });

@@ -6,7 +6,7 @@ import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { recordKey } from "../../support/server-state.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { withoutPolls } from "../../support/usage-errors.ts";
+import { clockWithoutPolling } from "../../support/usage-errors.ts";
 import { eventually, polling } from "../waiting/queue.ts";
 
 onEveryEngine("latch: waiting", (f) => {
@@ -75,7 +75,7 @@ onEveryEngine("latch: waiting", (f) => {
 
   it("polls once more after subscribing, in case the latch opened in the meantime", async () => {
     const name = f.name();
-    const { locks, network } = f.client({ clock: withoutPolls(), timeoutMs: 5000 });
+    const { locks, network } = f.client({ clock: clockWithoutPolling(), timeoutMs: 5000 });
     const opening = gate();
     const latch = locks.latch(name, { count: 100 });
     f.gateway.faults.inject({

@@ -5,7 +5,7 @@ import { createCron, createCronOver, createOnce, storeCommands } from "../../../
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { movableClock, onEveryEngine } from "../../support/fixture.ts";
+import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
 
 // When grants arrive together, their callbacks start sequentially. Here, each callback blocks the thread for part of
 // the TTL.
@@ -49,7 +49,7 @@ describe.each(Object.entries(CALLS))(
   "P14 the callback of %s, after other callbacks have blocked the thread",
   (_, createRun) => {
     function start(blocksMs: number) {
-      const clock = movableClock();
+      const clock = adjustableClock();
       const run = createRun(clock);
       const remainingMs: number[] = [];
       const outcomes = Promise.allSettled(
@@ -79,7 +79,7 @@ describe.each(Object.entries(CALLS))(
 );
 
 it("P14 a job doesn't use up an attempt if its lease expires before its callback starts", async () => {
-  const clock = movableClock();
+  const clock = adjustableClock();
   const background: Promise<unknown>[] = [];
   const cron = createCron({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
   const run = (job: string, blocksMs: number) =>
@@ -91,7 +91,7 @@ it("P14 a job doesn't use up an attempt if its lease expires before its callback
 });
 
 it("P14 a job's retry doesn't run if its lease expired while another job blocked the thread", async () => {
-  const clock = movableClock();
+  const clock = adjustableClock();
   const store = memoryStore({ clock });
   const commands = storeCommands(store);
   const [bothAsked, retried] = [gate(), [] as string[]];
@@ -119,7 +119,7 @@ it("P14 a job's retry doesn't run if its lease expired while another job blocked
 });
 
 it("P14 once() doesn't report a run as interrupted if its lease expired before the callback started", async () => {
-  const clock = movableClock();
+  const clock = adjustableClock();
   const background: Promise<unknown>[] = [];
   const once = createOnce({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
   const options = { ttlMs: TTL_MS };

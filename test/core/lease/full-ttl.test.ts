@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createLocksOver, storeConnection } from "../../../packages/sdk/core/commands/index.ts";
 import { type Lease, type Locks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, killableNetwork, onEveryWay, readState, restOptions } from "../waiting/queue.ts";
+import { enqueue, killableNetwork, onEveryWaitMode, readState, restOptions } from "../waiting/queue.ts";
 
 const TTL_MS = 60_000;
 const options = { ttlMs: TTL_MS };
@@ -18,7 +18,7 @@ const KINDS: Record<string, Take> = {
   "a leadership": (locks, name) => locks.election(name).campaign(options),
 };
 
-onEveryWay("P14 a lease acquired after waiting", (fixture, client) => {
+onEveryWaitMode("P14 a lease acquired after waiting", (fixture, client) => {
   it.each(Object.entries(KINDS))(
     "has its full TTL on the server, even if the client sends no more requests: %s",
     async (_, take) => {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { cronClient, FINISH } from "../../cron/client.ts";
+import { cronClient, isFinishRequest } from "../../cron/client.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 
 const UNAVAILABLE: FetchFault = { action: "status", status: 503 };
@@ -105,7 +105,7 @@ onEveryEngine("retries during an outage", (f) => {
     const { cron, network } = cronClient(f, { waitUntil: (work) => void background.push(work) });
     const job = f.name();
     const isHeld = async () => (await f.client().locks.inspect(`cron:${job}`)).held;
-    network.fail({ ...UNAVAILABLE, times: 12, when: FINISH });
+    network.fail({ ...UNAVAILABLE, times: 12, when: isFinishRequest });
     await cron.run({ job, occurrence: "1" }, () => {});
     await sleep(1000);
     expect(await isHeld()).toBe(true);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { onNodes, type QuorumClient } from "./support/nodes.ts";
+import { describeQuorum, type QuorumClient } from "./support/nodes.ts";
 
 const page = readFileSync(new URL("../../../docs/guides/quorum.md", import.meta.url), "utf8");
 
@@ -14,7 +14,7 @@ function documented(row: string): string[] {
 }
 
 for (const count of [3, 5])
-  onNodes("the cost table in docs/guides/quorum.md", count, (f) => {
+  describeQuorum("the cost table in docs/guides/quorum.md", count, (f) => {
     it.each([
       ["with write-back", true],
       ["without write-back", false],

@@ -1,14 +1,14 @@
 import { expect, it, vi } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/fetch-faults.ts";
-import { ALWAYS, captureWarnings, outcomeOf, QUOTA } from "../fail-open/support.ts";
-import { onNodes } from "./support/nodes.ts";
+import { ALWAYS, captureWarnings, outcomeOf, QUOTA_ERROR } from "../fail-open/support.ts";
+import { describeQuorum } from "./support/nodes.ts";
 
 captureWarnings();
 
 /** Gives the requests that must succeed enough time on a slow machine. */
 const PATIENT = { answerWithinMs: 15_000, waitMs: 0 };
 
-onNodes("lockedIfPossible on a quorum", 3, (f) => {
+describeQuorum("lockedIfPossible on a quorum", 3, (f) => {
   /** Creates a client that injects `faults[i]` on node `i`. */
   function withFaults(...faults: (FetchFault | undefined)[]) {
     const { locks, networks } = f.client();
@@ -29,7 +29,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     ["drops connections", down],
     ["returns 503", status(503)],
     ["is unresponsive", { action: "hang" }],
-    ["is out of quota", status(400, { error: QUOTA })],
+    ["is out of quota", status(400, { error: QUOTA_ERROR })],
   ])("runs without the lock and leaves no votes behind if a majority of nodes %s", async (_, fault) => {
     const name = f.name();
     expect(await outcomeOf(withFaults(fault, fault), name, { ttlMs: 60_000 })).toBe("unlocked");

@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { listPages } from "../../support/pagination.ts";
-import { onNodes } from "./support/nodes.ts";
+import { describeQuorum } from "./support/nodes.ts";
 
 const always = { times: Number.POSITIVE_INFINITY };
 const FOREVER = 600_000;
 
-onNodes("a quorum with failing nodes", 5, (f) => {
+describeQuorum("a quorum with failing nodes", 5, (f) => {
   const votesOn = async (name: string) => {
     const records = await Promise.all(
       f.nodes.map(({ gateway }) => gateway.command("GET", `holdfast:{${name}}`)),

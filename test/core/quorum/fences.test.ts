@@ -1,12 +1,12 @@
 import { expect, it, vi } from "vitest";
 import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
-import { onNodes, type QuorumClient } from "./support/nodes.ts";
+import { describeQuorum, type QuorumClient } from "./support/nodes.ts";
 
 const HOUR_MICROS = 3_600_000_000;
 const VOTING = [voteScript, writeBackScript].flatMap((script) => [script.digest, script.keyLockingDigest]);
 
-onNodes("fencing tokens on a quorum", 3, (f) => {
+describeQuorum("fencing tokens on a quorum", 3, (f) => {
   const putAhead = async (node: number, name: string, fence: number) => {
     const record = `mutex 1 0 ${fence} ${fence} 0 - - 0 - - - 0 0 0 0 0 -`;
     await f.nodes[node]?.gateway.command("SET", `holdfast:{${name}}`, record);

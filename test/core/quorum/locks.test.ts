@@ -3,9 +3,9 @@ import { storeConnection, survey } from "../../../packages/sdk/core/commands/ind
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
 import { listPages } from "../../support/pagination.ts";
-import { onNodes } from "./support/nodes.ts";
+import { describeQuorum } from "./support/nodes.ts";
 
-onNodes("a quorum", 3, (f) => {
+describeQuorum("a quorum", 3, (f) => {
   it("grants a lock to one client at a time, with increasing fencing tokens", async () => {
     const [a, b] = [f.client(), f.client()];
     const name = f.name();

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
-import { onNodes } from "./support/nodes.ts";
+import { describeQuorum } from "./support/nodes.ts";
 
 const refused = { code: "refused", message: expect.stringMatching(/node-\d: .*newer version.*Upgrade/) };
 
-onNodes("quorum nodes with records written by a newer version", 3, (f) => {
+describeQuorum("quorum nodes with records written by a newer version", 3, (f) => {
   const store = (nodes: readonly number[], key: string, value: string) =>
     Promise.all(nodes.map((i) => f.nodes[i]?.gateway.command("SET", key, value)));
   const stored = (key: string) => Promise.all(f.nodes.map(({ gateway }) => gateway.command("GET", key)));

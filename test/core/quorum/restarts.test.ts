@@ -10,13 +10,13 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { onNodes } from "./support/nodes.ts";
+import { describeQuorum } from "./support/nodes.ts";
 
 /** Long enough to observe a recovering node, and short enough to wait for its recovery. */
 const maxTtlMs = 1500;
 const patient = { timeout: 20_000, interval: 50 };
 
-onNodes("a quorum node that lost its data", 3, (f) => {
+describeQuorum("a quorum node that lost its data", 3, (f) => {
   it("votes again for a lease that's being renewed, so the lease survives a rolling restart", async () => {
     // The lease must survive each restart, even on a busy machine.
     const ttlMs = 3000;

@@ -5,7 +5,7 @@ import {
   startReplicatedRedis,
 } from "../../../packages/dev/testing/node/index.ts";
 import { type AcksOptions, createGuard } from "../../../packages/sdk/core/index.ts";
-import { type Client, clients, KINDS, type Kind } from "./clients.ts";
+import { type Client, createClientFactory, STORE_KINDS, type StoreKind } from "./clients.ts";
 
 const TTL_MS = 20_000;
 const WAITED_MS = 400;
@@ -28,7 +28,7 @@ const newName = () => `acknowledged-${++names}`;
 
 describe("the acks option with a primary and two replicas", () => {
   if (!realRedis()) return;
-  const connect = clients();
+  const connect = createClientFactory();
   let redis: ReplicatedRedis;
   beforeAll(async () => {
     redis = await startReplicatedRedis({ replicas: 2 });
@@ -38,7 +38,7 @@ describe("the acks option with a primary and two replicas", () => {
     await redis.untilInStep(2);
   });
   afterAll(() => redis?.stop());
-  const client = (kind: Kind, timing = {}) => connect(kind, redis.primary, timing);
+  const client = (kind: StoreKind, timing = {}) => connect(kind, redis.primary, timing);
   const pause = async (...which: number[]) => {
     for (const i of which) await redis.replicas[i]?.kill("SIGSTOP");
   };
@@ -48,7 +48,7 @@ describe("the acks option with a primary and two replicas", () => {
     await lease.release();
   };
 
-  describe.each(KINDS)("with %s", (kind) => {
+  describe.each(STORE_KINDS)("with %s", (kind) => {
     test("acquire and extend succeed only if the required number of replicas acknowledges the write", async () => {
       const [ours, one, plain] = await Promise.all([
         client(kind, acks(2)),
@@ -161,7 +161,7 @@ describe("the acks option with a primary and two replicas", () => {
 
   test("rejects with refused and leaves the lock free if fsync is set and Redis is older than 7.2", async () => {
     const plain = await client("restStore");
-    for (const kind of KINDS) {
+    for (const kind of STORE_KINDS) {
       const { locks } = await client(kind, acks(1, { fsync: true }));
       const name = newName();
       await expect(locks.acquire(name, { ttlMs: TTL_MS }), kind).rejects.toMatchObject({

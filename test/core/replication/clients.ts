@@ -26,17 +26,21 @@ export interface Client {
   readonly requests: readonly RecordedRequest[];
 }
 
-export const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore", "pool"] as const;
-export type Kind = (typeof KINDS)[number];
+export const STORE_KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore", "pool"] as const;
+export type StoreKind = (typeof STORE_KINDS)[number];
 
 /** Connects clients to real servers using real client libraries, and closes them after the tests. */
-export function clients(): (kind: Kind, server: RedisServer, timing?: StoreTiming) => Promise<Client> {
+export function createClientFactory(): (
+  kind: StoreKind,
+  server: RedisServer,
+  timing?: StoreTiming,
+) => Promise<Client> {
   const libraries = testClients();
   const gateways: Gateway[] = [];
   afterAll(async () => {
     for (const gateway of gateways) await gateway.close();
   });
-  const gatewayTo = async ({ url: redisUrl }: RedisServer) => {
+  const startGatewayFor = async ({ url: redisUrl }: RedisServer) => {
     const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl });
     gateways.push(gateway);
     return { url: gateway.url, token: TOKEN };
@@ -44,10 +48,13 @@ export function clients(): (kind: Kind, server: RedisServer, timing?: StoreTimin
 
   return async (kind, server, timing = {}) => {
     const { fetch, requests } = faultyFetch();
-    const stores: Record<Kind, () => Promise<Store>> = {
-      restStore: async () => restStore({ ...(await gatewayTo(server)), fetch, ...timing }),
+    const stores: Record<StoreKind, () => Promise<Store>> = {
+      restStore: async () => restStore({ ...(await startGatewayFor(server)), fetch, ...timing }),
       upstashStore: async () =>
-        upstashStore(new UpstashRedis({ ...(await gatewayTo(server)), enableTelemetry: false }), timing),
+        upstashStore(
+          new UpstashRedis({ ...(await startGatewayFor(server)), enableTelemetry: false }),
+          timing,
+        ),
       ioredisStore: async () => ioredisStore(libraries.ioredis(server), timing),
       nodeRedisStore: async () => nodeRedisStore(await libraries.nodeRedis(server), timing),
       async pool() {

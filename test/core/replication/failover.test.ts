@@ -2,14 +2,14 @@ import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
 import { realRedis, startReplicatedRedis } from "../../../packages/dev/testing/node/index.ts";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { clients, type Kind } from "./clients.ts";
+import { createClientFactory, type StoreKind } from "./clients.ts";
 
 const TTL_MS = 4000;
 const ACKS = { acks: { replicas: 1, timeoutMs: 150 } };
 
 describe("failover from a primary to its replica", () => {
   if (!realRedis()) return;
-  const connect = clients();
+  const connect = createClientFactory();
 
   test("keeps a replicated lock and its fencing token, and grants an unreplicated lock twice only without acks", async () => {
     await using redis = await startReplicatedRedis({ replicas: 1 });
@@ -24,7 +24,7 @@ describe("failover from a primary to its replica", () => {
         return { kind, unsure, sure, kept: await sure.locks.acquire(`kept-${kind}`, { ttlMs: TTL_MS }) };
       }),
     );
-    const holding: { kind: Kind; kept: Lease; alone: Lease }[] = [];
+    const holding: { kind: StoreKind; kept: Lease; alone: Lease }[] = [];
 
     // Also drop the replication link so no write is in flight.
     await replica.kill("SIGSTOP");

@@ -5,7 +5,7 @@ import { createLocks, quorumStore, restStore } from "../../../packages/sdk/core/
 import { safeErrorMessage } from "../../../packages/sdk/core/store/redact.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
 import type { Connection } from "../../../packages/sdk/stores/redis/store/connection.ts";
-import { sendOver } from "../../../packages/sdk/stores/redis/store/send.ts";
+import { createTransportSend } from "../../../packages/sdk/stores/redis/store/send.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 
 const TOKEN = "the-callers-credential";
@@ -95,7 +95,7 @@ it("quorumStore includes a failed node's error message in its own error", async 
 });
 
 it("a TCP store reports the Redis client's error message with command arguments redacted", async () => {
-  const send = sendOver({
+  const send = createTransportSend({
     send: () => Promise.reject(new Error("Connection is closed. Dropped hunter2")),
   } as unknown as Connection);
   expect(await send([["SET", "a", "hunter2"]], () => new AbortController().signal)).toEqual([

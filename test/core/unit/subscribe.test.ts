@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
-import { subscribeBy } from "../../../packages/sdk/core/store/subscribe.ts";
+import { createSubscribe } from "../../../packages/sdk/core/store/subscribe.ts";
 
 it("a subscription rejects and closes its connection if its signal aborts while it's opening", async () => {
   const ended = vi.fn();
-  const subscribe = subscribeBy(systemClock, 5000, (_channel, _events, signal) => {
+  const subscribe = createSubscribe(systemClock, 5000, (_channel, _events, signal) => {
     return new Promise((resolve) => signal.addEventListener("abort", () => resolve(ended())));
   });
   const stop = new AbortController();
@@ -18,7 +18,7 @@ it("a subscription rejects and closes its connection if its signal aborts while 
 it("a subscription rejects and closes if the server doesn't confirm it within timeoutMs", async () => {
   const clock = manualClock();
   let opened: AbortSignal | undefined;
-  const subscribe = subscribeBy(clock, 5000, (_channel, _events, signal) => {
+  const subscribe = createSubscribe(clock, 5000, (_channel, _events, signal) => {
     opened = signal;
     return new Promise(() => {});
   });

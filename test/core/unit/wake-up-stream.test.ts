@@ -2,14 +2,14 @@ import { expect, it } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { instant, sleep } from "../../../packages/sdk/core/clock.ts";
 import { createServerClock } from "../../../packages/sdk/core/queue/server-clock.ts";
-import { WakeUps } from "../../../packages/sdk/core/queue/wake-up-stream.ts";
+import { WakeUpStream } from "../../../packages/sdk/core/queue/wake-up-stream.ts";
 
 // test/properties/wake-up-messages.test.ts checks deadlines under arbitrary delays and clock faults.
 
-it("WakeUps stays closed if its stream finishes opening after the last listener closed", async () => {
+it("WakeUpStream stays closed if its stream finishes opening after the last listener closed", async () => {
   const clock = manualClock();
   const late = sleep(clock, 500).then(() => ({ closed: Promise.resolve() }));
-  const wakeUps = new WakeUps(clock, () => late, "channel");
+  const wakeUps = new WakeUpStream(clock, () => late, "channel");
   const { close } = wakeUps.listen("nonce");
   const opened = wakeUps.ready();
   close();

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { heldName, readState, untilWaiting } from "./queue.ts";
+import { createHeldLock, readState, untilWaiting } from "./queue.ts";
 
 const WAITERS = 20;
 const ROUND_TRIP_MS = 20;
@@ -23,7 +23,7 @@ onEveryEngine("20 waiters that each use a separate client", (fixture) => {
     );
 
   it("P6 acquire the lock in queue order, however long their notification streams take to open", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     // On a busy machine, later waiters' streams may open long before earlier waiters' streams.
     const waiting = (await clients((waiter) => (waiter * 797) % 1500)).map(async ({ locks }, metadata) => {
       const lease = await locks.acquire(name, { waitMs: 60_000, metadata });

@@ -4,7 +4,7 @@ import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { serverMicros } from "../../support/server-state.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { enqueue, grantedAt, heldName, killableNetwork, onEveryWay } from "./queue.ts";
+import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./queue.ts";
 
 const CLAIM_MS = 600 + STALL_MS;
 /** How late a poll can be on a busy machine. An extra claim window would add CLAIM_MS. */
@@ -24,9 +24,9 @@ async function channels({ gateway }: Fixture): Promise<ReadonlySet<string>> {
   return new Set((await gateway.command("PUBSUB", "CHANNELS")) as string[]);
 }
 
-onEveryWay("P7 crashed waiters", (fixture, client, way) => {
+onEveryWaitMode("P7 crashed waiters", (fixture, client, way) => {
   it("P7 a crashed waiter delays the next waiter by one claimMs, counted from the lock's release", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { fetch, die } = killableNetwork();
     const [, next] = await enqueue(fixture, name, [
       () => client({ fetch }).locks.acquire(name, PATIENT),
@@ -43,7 +43,7 @@ onEveryWay("P7 crashed waiters", (fixture, client, way) => {
   it.each([2, 10, 40])(
     "P7 %i crashed waiters delay the next live waiter by about one claimMs in total, or two with polling",
     async (count) => {
-      const { name, holder } = await heldName(fixture);
+      const { name, holder } = await createHeldLock(fixture);
       const before = await channels(fixture);
       const { fetch, die } = killableNetwork();
       const doomed = () => client({ fetch }).locks.acquire(name, PATIENT);
@@ -77,7 +77,7 @@ onEveryEngine("P7 many crashed waiters", (fixture) => {
   ])(
     "P7 %i waiters that crashed before subscribing delay a live waiter by about one claimMs (%i more behind it)",
     async (before, behind) => {
-      const { name, holder } = await heldName(fixture);
+      const { name, holder } = await createHeldLock(fixture);
       const { fetch, die } = killableNetwork();
       const unopened: typeof fetch = (input, init) =>
         String(input).includes("/subscribe/") ? new Promise(() => {}) : fetch(input, init);

@@ -3,9 +3,9 @@ import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 import {
+  createHeldLock,
   enqueue,
   eventually,
-  heldName,
   listeningClient,
   readState,
   scriptRequests,
@@ -16,7 +16,7 @@ const CLAIM_MS = 300 + 2 * STALL_MS;
 
 onEveryEngine("P1 forged notifications", (fixture) => {
   const scene = async (options = {}) => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const waiter = await listeningClient(fixture);
     let settled = false;
     const [waiting] = await enqueue(fixture, name, [

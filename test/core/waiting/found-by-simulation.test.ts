@@ -8,7 +8,7 @@ import {
   restStore,
 } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { digestRequests, enqueue, heldName, polling, restOptions } from "./queue.ts";
+import { createHeldLock, digestRequests, enqueue, polling, restOptions } from "./queue.ts";
 
 // Bugs found by `npm run simulate`, each with the first seed that showed it.
 onEveryEngine("regressions found by simulation", (fixture) => {
@@ -39,7 +39,7 @@ onEveryEngine("regressions found by simulation", (fixture) => {
   });
 
   it("the retry after an ended lease counts toward the original waitMs and maxRequests", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const { locks, asked } = missing(600);
     const error = await locks.acquire(name, { waitMs: 1000, maxRequests: 4 }).catch((error) => error);
     expect(error).toMatchObject({ code: "timeout" });
@@ -56,7 +56,7 @@ onEveryEngine("regressions found by simulation", (fixture) => {
   });
 
   it("a waiter with a low maxRequests acquires the lock with its last request if it missed its reservation", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const options = { waitMs: 1500, maxRequests: 3, claimMs: 400 };
     const [waiting] = await enqueue(fixture, name, [() => polling(fixture).locks.acquire(name, options)]);
     await holder.release();
@@ -107,7 +107,7 @@ onEveryEngine("regressions found by simulation", (fixture) => {
   );
 
   it("a wait with waitMs: Infinity rejects with timeout once it reaches maxRequests (mutex seed 1)", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const { locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: Number.POSITIVE_INFINITY, maxRequests: 4 });
     await expect(waiting).rejects.toMatchObject({ code: "timeout" });

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { movableClock, onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, heldName, subscriptions } from "./queue.ts";
+import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
+import { createHeldLock, enqueue, subscriptions } from "./queue.ts";
 
 /** A network whose open streams stall on each freeze, as on Lambda. */
 function freezable() {
-  const clock = movableClock();
+  const clock = adjustableClock();
   let freezes = 0;
   const send: typeof fetch = async (input, init) => {
     const response = await fetch(input, init);
@@ -27,7 +27,7 @@ onEveryEngine("a client whose notification stream stalled while its process was 
   it("opens a new stream for its next wait and acquires the lock promptly", async () => {
     const { freeze, ...options } = freezable();
     const { locks, network } = fixture.client(options);
-    const [first, second] = [await heldName(fixture), await heldName(fixture)];
+    const [first, second] = [await createHeldLock(fixture), await createHeldLock(fixture)];
     const [waiting] = await enqueue(fixture, first.name, [() => locks.acquire(first.name)]);
     await sleep(100);
     await first.holder.release();
@@ -43,7 +43,7 @@ onEveryEngine("a client whose notification stream stalled while its process was 
   it("acquires the lock promptly in a wait that began before the freeze", async () => {
     const { freeze, ...options } = freezable();
     const { locks } = fixture.client(options);
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, { waitMs: 60_000 })]);
     await sleep(100);
     freeze();

@@ -5,10 +5,10 @@ import {
   digestRequests,
   enqueue,
   listeningClient,
-  PATIENCE,
   readState,
   scriptRequests,
   subscriptions,
+  WAIT_OPTIONS,
 } from "./queue.ts";
 
 onEveryEngine("a lease granted to a waiter by notification", (fixture) => {
@@ -54,7 +54,7 @@ onEveryEngine("a lease granted to a waiter by notification", (fixture) => {
     const { network, holder, waiting } = await waitingClient(name, { claimMs: 2000, ttlMs: 400 });
     await holder.release();
     const lease = await waiting;
-    await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), PATIENCE);
+    await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), WAIT_OPTIONS);
     expect(lease.signal.reason).toMatchObject({ reason: "expired" });
     expect(scriptRequests(network)).toHaveLength(1);
   });

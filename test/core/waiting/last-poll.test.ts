@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, heldName, listeningClient } from "./queue.ts";
+import { createHeldLock, enqueue, listeningClient } from "./queue.ts";
 
 onEveryEngine("acquire() at the end of waitMs", (fixture) => {
   // In real time, the last poll can be late on a busy machine.
   if (inject("time") === "virtual")
     it("polls one last time and acquires a lock that became free without a notification", async () => {
-      const { name } = await heldName(fixture);
+      const { name } = await createHeldLock(fixture);
       const { locks } = await listeningClient(fixture);
       const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, { waitMs: 2000 })]);
       await sleep(500);
@@ -16,7 +16,7 @@ onEveryEngine("acquire() at the end of waitMs", (fixture) => {
     });
 
   it("doesn't time out before waitMs, even if the last poll found the lock busy", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const error = await fixture
       .client()
       .locks.acquire(name, { waitMs: 500 })

@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import { LockTimeoutError } from "../../../packages/sdk/core/index.ts";
 import {
+  createHeldLock,
   digestRequests,
   enqueue,
-  heldName,
-  onEveryWay,
+  onEveryWaitMode,
   scriptRequests,
   subscriptions,
   untilWaiting,
 } from "./queue.ts";
 
-onEveryWay("wait limits", (fixture, client, way) => {
+onEveryWaitMode("wait limits", (fixture, client, way) => {
   it("acquire() with waitMs: 0 makes one attempt and rejects with LockTimeoutError if the lock is held", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = client();
     expect(await locks.tryAcquire(name)).toBeNull();
     const before = network.requests.length;
@@ -26,7 +26,7 @@ onEveryWay("wait limits", (fixture, client, way) => {
   });
 
   it("acquire() rejects early with LockTimeoutError and heldForMs if maxWaiters callers are already queued", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const wait = () => client().locks.acquire(name, { maxWaiters: 2 });
     const waiting = await enqueue(fixture, name, [wait, wait]);
     const error = await wait().catch((error) => error);
@@ -44,7 +44,7 @@ onEveryWay("wait limits", (fixture, client, way) => {
   it.each([2, 4, 8])(
     "a wait with maxRequests: %i stays within that limit, including the request to leave the queue",
     async (maxRequests) => {
-      const { name } = await heldName(fixture);
+      const { name } = await createHeldLock(fixture);
       const { locks, network } = client();
       await (await locks.acquire(fixture.name())).release();
       const caller = new AbortController();

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { digestRequests, heldName, restOptions, untilWaiting } from "./queue.ts";
+import { createHeldLock, digestRequests, restOptions, untilWaiting } from "./queue.ts";
 
 type Subscribe = NonNullable<Store["subscribe"]>;
 
@@ -34,7 +34,7 @@ onEveryEngine("waiting when notifications don't work", (fixture) => {
   it.each(Object.entries(broken))(
     "a waiter polls at a limited rate and acquires the lock if subscribe() %s",
     async (_, subscribe) => {
-      const { name, holder } = await heldName(fixture);
+      const { name, holder } = await createHeldLock(fixture);
       const { locks, network, subscribed } = clientOf(fixture, subscribe);
       await expect(locks.acquire(name, { waitMs: 500 })).rejects.toMatchObject({ code: "timeout" });
       expect(subscribed()).toBeLessThanOrEqual(10);
@@ -47,7 +47,7 @@ onEveryEngine("waiting when notifications don't work", (fixture) => {
   );
 
   it("a waiter stays within maxRequests even if the notification stream breaks", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const { locks, network } = clientOf(fixture, async () => ({ closed: sleep(300) }));
     await expect(locks.acquire(name, { waitMs: 1000, maxRequests: 2 })).rejects.toThrow("was not free");
     await untilWaiting(fixture, name, 0);
@@ -55,7 +55,7 @@ onEveryEngine("waiting when notifications don't work", (fixture) => {
   });
 
   it("later waits don't try to subscribe again after subscribe() rejects", async () => {
-    const { name } = await heldName(fixture);
+    const { name } = await createHeldLock(fixture);
     const { locks, subscribed } = clientOf(fixture, () => Promise.reject(new Error("no streaming here")));
     for (let i = 0; i < 3; i++) await locks.acquire(name, { waitMs: 60 }).catch(() => {});
     expect(subscribed()).toBe(1);

@@ -4,10 +4,10 @@ import type { FaultRequest } from "../../../packages/dev/gateway/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import {
+  createHeldLock,
   digestRequests,
   enqueue,
   eventually,
-  heldName,
   listeningClient,
   scriptRequests,
   subscriptions,
@@ -45,7 +45,7 @@ onEveryEngine("a client's notification stream", (fixture) => {
   });
 
   it("opens after the waiter joins the queue, and the waiter polls once it's open", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = await fixture.warmClient();
     fixture.gateway.faults.inject({
       action: "delay-reply",
@@ -66,7 +66,7 @@ onEveryEngine("a client's notification stream", (fixture) => {
   });
 
   it("is reopened after it breaks, and the waiter polls in the meantime", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const waiter = await listeningClient(fixture);
     const [waiting] = await enqueue(fixture, name, [() => waiter.locks.acquire(name)]);
     const { channel } = wakeUpAddress(waiter.network);

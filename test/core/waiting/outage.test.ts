@@ -2,11 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, eventually, heldName, polling, restOptions, untilWaiting } from "./queue.ts";
+import { createHeldLock, enqueue, eventually, polling, restOptions, untilWaiting } from "./queue.ts";
 
 onEveryEngine("waiting for a lock during a database outage", (fixture) => {
   it("a queued waiter keeps waiting and acquires the lock after the outage", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = polling(fixture);
     // Each request is retried for at most ttlMs, so this outage spans multiple requests.
     const waiting = locks.acquire(name, { waitMs: 30_000, ttlMs: 1000 });
@@ -19,7 +19,7 @@ onEveryEngine("waiting for a lock during a database outage", (fixture) => {
   });
 
   it("a waiter rejects with unavailable if the outage lasts until waitMs ends", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: 3000 }).catch((error) => error);
     await untilWaiting(fixture, name, 1);
@@ -29,7 +29,7 @@ onEveryEngine("waiting for a lock during a database outage", (fixture) => {
   });
 
   it("a notified waiter keeps its turn if the outage ends within claimMs", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = fixture.client();
     const cancel = new AbortController();
     const [first, second] = await enqueue(fixture, name, [
@@ -74,7 +74,7 @@ onEveryEngine("waiting for a lock during a database outage", (fixture) => {
   });
 
   it("a waiter still acquires the lock if a poll's response arrives after claimMs", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const { events, locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: 20_000, claimMs: 400 });
     await untilWaiting(fixture, name, 1);

@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { eventually, heldName, readState } from "./queue.ts";
+import { createHeldLock, eventually, readState } from "./queue.ts";
 
 onEveryEngine("onPlace", (f) => {
   it("is called with 'taken' when the caller joins the queue, and isn't called if the lock is free", async () => {
-    const { name, holder } = await heldName(f);
+    const { name, holder } = await createHeldLock(f);
     const onPlace = vi.fn();
     await f.client().locks.acquire(f.name(), { onPlace });
     const waiting = f.client().locks.acquire(name, { onPlace });
@@ -17,7 +17,7 @@ onEveryEngine("onPlace", (f) => {
   });
 
   it("reports that an aborted waiter left the queue only after the server has removed it", async () => {
-    const { name } = await heldName(f);
+    const { name } = await createHeldLock(f);
     const [taken, left, delivered] = [gate(), gate(), gate()];
     const stop = new AbortController();
     const { locks } = f.client({

@@ -10,30 +10,30 @@ import {
 } from "../../support/fixture.ts";
 
 /** How waiters learn that they acquired the lock. */
-export type Way = "woken" | "polling";
+export type WaitMode = "woken" | "polling";
 
 /**
  * Like `onEveryEngine`, but runs the tests with notified waiters and polling waiters concurrently. Don't use it for
  * tests that change gateway-wide state, such as faults, latency, or data.
  */
-export function onEveryWay(
+export function onEveryWaitMode(
   title: string,
-  tests: (fixture: Fixture, client: MakeClient, way: Way) => void,
+  tests: (fixture: Fixture, client: ClientFactory, waitMode: WaitMode) => void,
 ): void {
   const clients = { woken: (fixture: Fixture, options?: ClientOptions) => fixture.client(options), polling };
   describe.concurrent(title, () =>
     onEveryEngine("backend", (fixture) => {
-      for (const way of ["woken", "polling"] as const)
-        describe(way, () => {
+      for (const waitMode of ["woken", "polling"] as const)
+        describe(waitMode, () => {
           describe("run sequentially", { concurrent: false }, () => {
-            tests(fixture, (options) => clients[way](fixture, options), way);
+            tests(fixture, (options) => clients[waitMode](fixture, options), waitMode);
           });
         });
     }),
   );
 }
 
-export type MakeClient = (options?: ClientOptions) => Client;
+export type ClientFactory = (options?: ClientOptions) => Client;
 
 /** Creates a client that polls because its store lacks notifications. */
 export function polling(fixture: Fixture, { fetch, ...options }: ClientOptions = {}): Client {
@@ -47,7 +47,7 @@ export function restOptions({ gateway }: Fixture) {
 }
 
 /** Creates a lock held by another client. */
-export async function heldName(fixture: Fixture): Promise<{ name: string; holder: Lease }> {
+export async function createHeldLock(fixture: Fixture): Promise<{ name: string; holder: Lease }> {
   const name = fixture.name();
   return { name, holder: await fixture.client().locks.acquire(name) };
 }
@@ -58,15 +58,15 @@ export function readState(fixture: Fixture, name: string): Promise<Inspection> {
 }
 
 export async function untilWaiting(fixture: Fixture, name: string, count: number): Promise<void> {
-  await vi.waitFor(async () => expect((await readState(fixture, name)).waiting).toBe(count), PATIENCE);
+  await vi.waitFor(async () => expect((await readState(fixture, name)).waiting).toBe(count), WAIT_OPTIONS);
 }
 
 /** Polls until `read` returns `expected`, which can be a matcher such as `expect.stringContaining`. */
 export async function eventually(read: () => unknown, expected: unknown): Promise<void> {
-  await vi.waitFor(async () => expect(await read()).toEqual(expected), PATIENCE);
+  await vi.waitFor(async () => expect(await read()).toEqual(expected), WAIT_OPTIONS);
 }
 
-export const PATIENCE = { timeout: 8000, interval: 5 };
+export const WAIT_OPTIONS = { timeout: 8000, interval: 5 };
 
 /** Starts each wait for `name` after the previous one joins the queue. Returns their promises. */
 export async function enqueue<const Waits extends readonly (() => Promise<unknown>)[]>(
@@ -74,13 +74,13 @@ export async function enqueue<const Waits extends readonly (() => Promise<unknow
   name: string,
   waits: Waits,
 ): Promise<{ -readonly [I in keyof Waits]: ReturnType<Waits[I]> }> {
-  const before = (await readState(fixture, name)).waiting;
+  const initialCount = (await readState(fixture, name)).waiting;
   const started: Promise<unknown>[] = [];
   for (const [i, wait] of waits.entries()) {
     const promise = wait();
     promise.catch(() => {});
     started.push(promise);
-    await untilWaiting(fixture, name, before + i + 1);
+    await untilWaiting(fixture, name, initialCount + i + 1);
   }
   return started as never;
 }
@@ -94,7 +94,7 @@ export async function listeningClient(fixture: Fixture, options?: ClientOptions)
   const { name } = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 3_600_000 });
   client.locks.acquire(name, { waitMs: 3_600_000 }).catch(() => {});
   // The waiter polls once when its stream opens.
-  await vi.waitFor(() => expect(scriptRequests(client.network)).toHaveLength(2), PATIENCE);
+  await vi.waitFor(() => expect(scriptRequests(client.network)).toHaveLength(2), WAIT_OPTIONS);
   client.network.clear();
   client.events.length = 0;
   return client;
@@ -103,16 +103,16 @@ export async function listeningClient(fixture: Fixture, options?: ClientOptions)
 /** Simulates a process crash: after `die`, nothing is sent or received. */
 export function killableNetwork(): { readonly fetch: typeof fetch; die(): void } {
   let dead = false;
-  const cut = new AbortController();
+  const abortController = new AbortController();
   return {
     fetch: (input, init) => {
       if (dead) return new Promise<Response>(() => {});
-      const signal = AbortSignal.any([cut.signal, ...(init?.signal ? [init.signal] : [])]);
+      const signal = AbortSignal.any([abortController.signal, ...(init?.signal ? [init.signal] : [])]);
       return fetch(input, { ...init, signal });
     },
     die() {
       dead = true;
-      cut.abort();
+      abortController.abort();
     },
   };
 }
@@ -140,10 +140,10 @@ export function subscriptions(network: FaultyFetch): readonly RecordedRequest[] 
 
 /** Extracts the client's channel and latest nonce from its requests. */
 export function wakeUpAddress(network: FaultyFetch): { channel: string; nonce: string } {
-  const ask = scriptRequests(network)
+  const waiterArg = scriptRequests(network)
     .flatMap(({ commands }) => commands.flat())
     .findLast((argument) => argument.includes(":wake:"));
-  const [, channel = "", nonce = ""] = ask?.match(/ (\S+:wake:\S+) (\S+) /) ?? [];
+  const [, channel = "", nonce = ""] = waiterArg?.match(/ (\S+:wake:\S+) (\S+) /) ?? [];
   if (!nonce) throw new Error("this client has not waited");
   return { channel, nonce };
 }

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, eventually, heldName, readState } from "./queue.ts";
+import { createHeldLock, enqueue, eventually, readState } from "./queue.ts";
 
 onEveryEngine("acquire() with steal: true", (f) => {
   it("takes a held lock with a higher fencing token, and the previous holder loses its lease", async () => {
-    const { name, holder } = await heldName(f);
+    const { name, holder } = await createHeldLock(f);
     const thief = await f.client().locks.acquire(name, { steal: true });
     expect(thief.fence).toBeGreaterThan(holder.fence);
     await expect(holder.extend()).rejects.toBeInstanceOf(LockLostError);
@@ -23,7 +23,7 @@ onEveryEngine("acquire() with steal: true", (f) => {
   });
 
   it("skips the queue, and no waiter is granted the lock in between", async () => {
-    const { name, holder } = await heldName(f);
+    const { name, holder } = await createHeldLock(f);
     const waiter = f.client();
     const [waiting] = await enqueue(f, name, [() => waiter.locks.acquire(name)]);
     const thief = await f.client().locks.acquire(name, { steal: true });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { enqueue, heldName, onEveryWay, readState, untilWaiting } from "./queue.ts";
+import { createHeldLock, enqueue, onEveryWaitMode, readState, untilWaiting } from "./queue.ts";
 
-onEveryWay("skipping the queue with fair: false", (fixture, client) => {
+onEveryWaitMode("skipping the queue with fair: false", (fixture, client) => {
   const permits = { permits: 2 };
 
   it("fair: false takes free permits ahead of the queue, and the default does not", async () => {
@@ -28,7 +28,7 @@ onEveryWay("skipping the queue with fair: false", (fixture, client) => {
   });
 
   it("fair: false still waits in the queue if the lock is held", async () => {
-    const { name, holder } = await heldName(fixture);
+    const { name, holder } = await createHeldLock(fixture);
     const waiting = client().locks.acquire(name, { fair: false });
     await untilWaiting(fixture, name, 1);
     await holder.release();

@@ -10,7 +10,7 @@ import {
 } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { fails } from "../client.ts";
+import { throwing } from "../client.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
@@ -56,7 +56,7 @@ function createJob(store: Store, job: string) {
     };
     const outcome = createCron({ store: { ...store, run } }).run(
       options,
-      fate === "fails" ? fails("down") : () => {},
+      fate === "fails" ? throwing("down") : () => {},
     );
     if (isAnswered) await outcome;
     else await expect(outcome).rejects.toMatchObject({ code: "unavailable" });

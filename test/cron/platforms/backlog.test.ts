@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { goTo } from "../schedule/time.ts";
+import { sleepUntil } from "../schedule/time.ts";
 
 const CRON_SECRET = "0123456789abcdef";
 const EVERY_MINUTE = "* * * * *";
@@ -33,11 +33,11 @@ onEveryEngine("a cron job that runs longer than its schedule's interval", (f) =>
   /** Fires the job for four consecutive minutes. Returns each delivery's outcome and the minute it ended. */
   async function deliverFourMinutes(platform: keyof typeof platforms, options: { waitMs?: number } = {}) {
     const midnight = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
-    const deliver = platforms[platform](() => goTo(Date.now() + RUN_MS), options);
+    const deliver = platforms[platform](() => sleepUntil(Date.now() + RUN_MS), options);
     const minute = () => Math.floor((Date.now() - midnight + 1000) / MINUTE_MS);
     const endings: Promise<string>[] = [];
     for (const minutes of [0, 1, 2, 3]) {
-      await goTo(midnight + minutes * MINUTE_MS + 2000);
+      await sleepUntil(midnight + minutes * MINUTE_MS + 2000);
       endings.push(deliver().then((isDone) => (isDone ? "done" : `gave way at ${minute()}`)));
     }
     return Promise.all(endings);

@@ -11,14 +11,14 @@ import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { DAY_MS } from "../../../packages/sdk/core/limits.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { example, lambdaFunction, startApp } from "../../platforms/site.ts";
+import { examplePath, lambdaFunction, startApp } from "../../platforms/site.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
 import { distantHour, distantTime } from "../../support/stall-tolerance.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
-import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
+import { BODY, KEYS, type MessageOptions, signedRequest } from "./qstash/message.ts";
 
 // Runs each cron job in examples/ on its platform, as shown in docs/guides/cron/.
 
@@ -74,7 +74,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
     return join(folder, name);
   }
   const bundle = async (file: string) =>
-    write(`${file.replaceAll("/", "-")}.mjs`, await bundleApp(example(file), "node"));
+    write(`${file.replaceAll("/", "-")}.mjs`, await bundleApp(examplePath(file), "node"));
   function start(command: string, args: readonly string[]): ChildProcess {
     const child = spawn(command, args, {
       env: { ...process.env, ...env },
@@ -90,8 +90,10 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
   }
 
   it("the Cloudflare Worker runs each occurrence once across two instances, and reruns a failed one", async () => {
-    const modules = new Map([["index.js", await bundleApp(example("cloudflare-worker/src/scheduled.ts"))]]);
-    const compatibility = await deployedCompatibility(pathToFileURL(`${example("cloudflare-worker")}/`));
+    const modules = new Map([
+      ["index.js", await bundleApp(examplePath("cloudflare-worker/src/scheduled.ts"))],
+    ]);
+    const compatibility = await deployedCompatibility(pathToFileURL(`${examplePath("cloudflare-worker")}/`));
     const copy = () => startWorkerd({ name: "reports", modules, compatibility, env, schedulable: true });
     const copies = await Promise.all([copy(), copy()]);
     for (const { stop } of copies) stack.defer(stop);
@@ -160,7 +162,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
        Deno.exit(0);`,
     );
     // Use the Deno executable installed for this example.
-    const { resolve } = createRequire(example("deno-deploy/package.json"));
+    const { resolve } = createRequire(examplePath("deno-deploy/package.json"));
     const deno = join(resolve("deno/package.json"), "../bin.cjs");
     const run = () => start(deno, ["run", "--allow-all", main]);
     const ended = [run(), run()].map((child) => once(child, "exit"));
@@ -177,7 +179,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
     /** Sends duplicates, forgeries, and a message that fails at first. Two messages succeed. */
     async function deliverMessages(url: string): Promise<void> {
       const deliver = async (id: string, options: MessageOptions = {}) =>
-        (await fetch(await message(id, { url: `${url}?task=a%20b`, ...options }))).status;
+        (await fetch(await signedRequest(id, { url: `${url}?task=a%20b`, ...options }))).status;
       for (const flaw of [{ key: "sig_other" }, { claims: { body: "" } }, { claims: { sub: url } }])
         expect(await deliver("msg_1", flaw)).toBe(401);
       expect(await Promise.all([1, 2, 3].map(() => deliver("msg_1")))).toEqual([200, 200, 200]);
@@ -187,8 +189,10 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
     }
 
     it("runs once per message as a Worker's fetch handler", async () => {
-      const modules = new Map([["index.js", await bundleApp(example("schedulers/src/qstash.ts"))]]);
-      const compatibility = await deployedCompatibility(pathToFileURL(`${example("cloudflare-worker")}/`));
+      const modules = new Map([["index.js", await bundleApp(examplePath("schedulers/src/qstash.ts"))]]);
+      const compatibility = await deployedCompatibility(
+        pathToFileURL(`${examplePath("cloudflare-worker")}/`),
+      );
       const worker = await startWorkerd({
         name: "reports",
         modules,

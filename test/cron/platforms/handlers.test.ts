@@ -9,15 +9,15 @@ import {
 } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { cronClient, fails } from "../client.ts";
-import { goTo } from "../schedule/time.ts";
+import { cronClient, throwing } from "../client.ts";
+import { sleepUntil } from "../schedule/time.ts";
 
 const SECRET = "0123456789abcdef";
 const [FULL, SMALL] = ["0 6 * * *", "*/15 * * * *"];
 const ctx = { waitUntil: () => {} };
 
 const tomorrowAtSix = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS + 6 * HOUR_MS;
-const work = (ms: number) => goTo(Date.now() + ms);
+const work = (ms: number) => sleepUntil(Date.now() + ms);
 
 function vercelRequest(schedule?: string, more: Record<string, string> = {}, path = "/cron"): Request {
   const headers = {
@@ -55,7 +55,7 @@ onEveryEngine("cron platform handlers", (f) => {
 
     it("runs once for two deliveries in the same minute, and logs the duplicate", async () => {
       const at = tomorrowAtSix();
-      await goTo(at + 55_000);
+      await sleepUntil(at + 55_000);
       const fn = vi.fn();
       const scheduled = cloudflareCron(f.name(), fn);
       for (const seconds of [37, 52]) await scheduled(trigger(FULL, at + seconds * 1000), variables(), ctx);
@@ -68,7 +68,7 @@ onEveryEngine("cron platform handlers", (f) => {
       ["even with duplicates", 500, [FULL, SMALL, SMALL, FULL]],
       ["even if each run takes seven minutes", 7 * MINUTE_MS, [FULL, SMALL]],
     ])("runs once for each of two triggers that fire together, %s", async (_, runMs, crons) => {
-      await goTo(tomorrowAtSix());
+      await sleepUntil(tomorrowAtSix());
       const fired: unknown[] = [];
       const scheduled = cloudflareCron(f.name(), async ({ firedBy, signal }) => {
         await work(runMs);
@@ -80,7 +80,7 @@ onEveryEngine("cron platform handlers", (f) => {
 
     it("runs a second trigger for the same time even after a forced rerun of that time", async () => {
       const [job, at] = [f.name(), tomorrowAtSix()];
-      await goTo(at);
+      await sleepUntil(at);
       const fn = vi.fn();
       const scheduled = cloudflareCron(job, fn);
       await scheduled(trigger(FULL, at), variables(), ctx);
@@ -94,7 +94,7 @@ onEveryEngine("cron platform handlers", (f) => {
       [{ attempts: 2 }, 2],
       [{ backoff: { firstMs: 10 } }, 3],
     ])("with %j, runs a failing job %i time(s) and then rejects with its error", async (options, tries) => {
-      const fn = vi.fn(fails("down"));
+      const fn = vi.fn(throwing("down"));
       await expect(cloudflareCron(f.name(), fn, options)(trigger(""), variables(), ctx)).rejects.toThrow(
         "down",
       );
@@ -102,7 +102,7 @@ onEveryEngine("cron platform handlers", (f) => {
     });
 
     it("uses the platform's default for an option that is set to undefined", async () => {
-      const fn = vi.fn(fails("down"));
+      const fn = vi.fn(throwing("down"));
       const scheduled = cloudflareCron(f.name(), fn, { attempts: 3, backoff: undefined } as never);
       await expect(scheduled(trigger(""), variables(), ctx)).rejects.toThrow("down");
       expect(fn).toHaveBeenCalledTimes(3);
@@ -117,7 +117,7 @@ onEveryEngine("cron platform handlers", (f) => {
     ])(
       "stays within the free plan's 50 subrequests if it waits %i ms and runs %i ms on schedule %s",
       async (waitMs, runMs, cron, wait, most) => {
-        await goTo(tomorrowAtSix());
+        await sleepUntil(tomorrowAtSix());
         const job = f.name();
         const { network } = cronClient(f);
         const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
@@ -152,7 +152,7 @@ onEveryEngine("cron platform handlers", (f) => {
     });
 
     it("responds with 500 and logs the error if the job fails", async () => {
-      const answer = await vercelCron(f.name(), fails("no rows"))(vercelRequest(FULL));
+      const answer = await vercelCron(f.name(), throwing("no rows"))(vercelRequest(FULL));
       expect([answer.status, logged]).toEqual([500, [expect.stringContaining("no rows")]]);
     });
 
@@ -184,7 +184,7 @@ onEveryEngine("cron platform handlers", (f) => {
     });
 
     it("runs once for two manual requests after the scheduled run has succeeded", async () => {
-      await goTo(tomorrowAtSix());
+      await sleepUntil(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn, { onMissed: () => {} });
       for (const schedule of [FULL, undefined, undefined])
@@ -201,11 +201,11 @@ onEveryEngine("cron platform handlers", (f) => {
         const [job, six] = [f.name(), tomorrowAtSix()];
         const route = vercelCron(job, () => {}, { schedule });
         const state = async () => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
-        await goTo(six);
+        await sleepUntil(six);
         await route(vercelRequest(schedule));
-        await goTo(six + 20 * HOUR_MS);
+        await sleepUntil(six + 20 * HOUR_MS);
         await route(vercelRequest());
-        await goTo(six + DAY_MS + minutes * MINUTE_MS);
+        await sleepUntil(six + DAY_MS + minutes * MINUTE_MS);
         expect(await state()).toBe("succeeded");
         await work(10 * MINUTE_MS);
         expect(await state()).toBe("missed");
@@ -217,7 +217,7 @@ onEveryEngine("cron platform handlers", (f) => {
       const route = vercelCron(f.name(), ({ scheduledAt }) => void ran.push(scheduledAt?.getTime()));
       const startMinutes = [50, 0, 44, 59];
       for (const [day, minute] of startMinutes.entries()) {
-        await goTo(six + day * DAY_MS + minute * MINUTE_MS);
+        await sleepUntil(six + day * DAY_MS + minute * MINUTE_MS);
         expect((await route(vercelRequest("45 6 * * *"))).status).toBe(200);
       }
       expect(ran).toEqual(startMinutes.map((_, day) => six + day * DAY_MS + 45 * MINUTE_MS));
@@ -233,7 +233,7 @@ onEveryEngine("cron platform handlers", (f) => {
         const fn = vi.fn();
         const route = vercelCron(f.name(), fn);
         for (const ms of [0, 2 * MINUTE_MS - 300]) {
-          await goTo(at + ms);
+          await sleepUntil(at + ms);
           await route(vercelRequest(schedule));
         }
         expect(fn.mock.calls.map(([run]) => run.scheduledAt)).toEqual([
@@ -244,7 +244,7 @@ onEveryEngine("cron platform handlers", (f) => {
     );
 
     it("runs once for each path that is called at the same time with the same expression", async () => {
-      await goTo(tomorrowAtSix());
+      await sleepUntil(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn);
       const long = `/sync/${"x".repeat(200)}`;
@@ -254,7 +254,7 @@ onEveryEngine("cron platform handlers", (f) => {
     });
 
     it("runs once for each named schedule that fires at the same time", async () => {
-      await goTo(tomorrowAtSix());
+      await sleepUntil(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn);
       for (const name of ["full", "small", "full", "small"]) await route(namedRequest(name));
@@ -262,7 +262,7 @@ onEveryEngine("cron platform handlers", (f) => {
     });
 
     it("reports a named schedule as missed if it stops firing", async () => {
-      await goTo(tomorrowAtSix());
+      await sleepUntil(tomorrowAtSix());
       const job = f.name();
       await vercelCron(job, () => {})(namedRequest("full"));
       await work(DAY_MS + HOUR_MS);
@@ -281,7 +281,7 @@ onEveryEngine("cron platform handlers", (f) => {
 
     it("doesn't record a named schedule's non-UTC cron expression unless timeZone is set", async () => {
       const [job, at] = [f.name(), tomorrowAtSix() + 5 * HOUR_MS];
-      await goTo(at);
+      await sleepUntil(at);
       const named = {
         "x-vercel-schedule-name": "a",
         "x-vercel-schedule-scheduled-at": new Date(at).toISOString(),
@@ -308,7 +308,7 @@ onEveryEngine("cron platform handlers", (f) => {
         [1802, SMALL],
       ] as const;
       for (const [seconds, schedule] of firings) {
-        await goTo(at + seconds * 1000);
+        await sleepUntil(at + seconds * 1000);
         const deliver = () => cron.run({ ...fromVercel(vercelRequest(schedule)), job, ...more }, () => {});
         const outcomes = [await deliver(), await deliver()];
         expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([

@@ -3,11 +3,11 @@ export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(r
 
 /** Creates a handler that takes `ms` and tracks its run count and peak concurrency. */
 export function timedWork(ms: number) {
-  const counts = { runs: 0, mostAtOnce: 0 };
+  const counts = { runs: 0, peakConcurrency: 0 };
   let running = 0;
   async function work(): Promise<void> {
     counts.runs++;
-    counts.mostAtOnce = Math.max(counts.mostAtOnce, ++running);
+    counts.peakConcurrency = Math.max(counts.peakConcurrency, ++running);
     await sleep(ms);
     running--;
   }

@@ -7,7 +7,7 @@ import {
   fromVercel,
   requireDone,
 } from "../../../packages/sdk/cron/platforms/index.ts";
-import { movableClock, onEveryEngine } from "../../support/fixture.ts";
+import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client.ts";
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
@@ -139,8 +139,8 @@ onEveryEngine("a scheduler's delivery", (f) => {
 
 const HOUR_MS = 3_600_000;
 
-function clockAt(time: string): ReturnType<typeof movableClock> {
-  const clock = movableClock();
+function clockAt(time: string): ReturnType<typeof adjustableClock> {
+  const clock = adjustableClock();
   clock.jumpWall(Date.parse(time) - clock.wall());
   return clock;
 }

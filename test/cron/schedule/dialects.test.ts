@@ -169,7 +169,7 @@ describe("parseSchedule dialect detection and validation", () => {
     },
   );
 
-  it("rejects numeric weekdays as ambiguous on Cloudflare Workers unless knownBy or timeZone is set", () => {
+  it("rejects numeric weekdays as ambiguous on Cloudflare Workers unless identifiedBy or timeZone is set", () => {
     const { navigator } = globalThis;
     Object.defineProperty(globalThis, "navigator", {
       configurable: true,
@@ -177,11 +177,11 @@ describe("parseSchedule dialect detection and validation", () => {
     });
     try {
       expect(() => parseSchedule("0 9 * * 2-6")).toThrow(/TUE-SAT in cron, but MON-FRI for Cloudflare/);
-      expect(due("0 9 * * 2-6", { knownBy: "time" }, 5)).toBe(
+      expect(due("0 9 * * 2-6", { identifiedBy: "time" }, 5)).toBe(
         "12-01T09:00 12-02T09:00 12-03T09:00 12-04T09:00 12-07T09:00",
       );
       // An ID or a time zone implies a sender other than Cloudflare, which has no time zones.
-      expect(due("0 9 * * 6", { knownBy: "id" }, 1)).toBe("12-05T09:00");
+      expect(due("0 9 * * 6", { identifiedBy: "id" }, 1)).toBe("12-05T09:00");
       expect(due("0 9 * * 6", { timeZone: "UTC" }, 1)).toBe("12-05T09:00");
       expect(due("0 9 * * MON", {}, 1)).toBe("12-07T09:00");
     } finally {

@@ -7,7 +7,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client.ts";
 import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./schedulers.ts";
-import { goTo, nextMinute } from "./time.ts";
+import { nextMinute, sleepUntil } from "./time.ts";
 
 const firing = fc.record({
   /** How many scheduled runs are skipped before this delivery. */
@@ -59,7 +59,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
         withoutSuccess.push([latest, "never"]);
         // Check the missed status only after the first and last skipped runs.
         if (times.length > 1 && times.length < count && next(latest) < until) continue;
-        await goTo(latest + scheduler.missedAfterMs);
+        await sleepUntil(latest + scheduler.missedAfterMs);
         expect(await status()).toMatchObject({ state: "missed", overdue: true });
         await expectMissedList();
       }
@@ -72,7 +72,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
       latest = next(latest);
       first ??= latest;
       const [earliest, last] = scheduler.delayMs;
-      await goTo(latest + earliest + Math.round(((last - earliest) * percentLate) / 100));
+      await sleepUntil(latest + earliest + Math.round(((last - earliest) * percentLate) / 100));
       // A typical delay must not mark the job as overdue.
       if (state !== undefined && skipped.length === 0)
         expect(await status()).toMatchObject({ state, overdue: state === "failed" });
@@ -97,7 +97,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
 
       state = fails ? "failed" : "succeeded";
       if (fails) withoutSuccess.push([latest, "failed"]);
-      await goTo(latest + scheduler.missedAfterMs);
+      await sleepUntil(latest + scheduler.missedAfterMs);
       expect(await status()).toMatchObject({ state, overdue: fails });
       await expectMissedList();
     }
@@ -127,7 +127,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
         const { cron } = cronClient(f);
         const options = { job: f.name(), schedule: expression };
         for (let i = 0; i < 9; i++) {
-          await goTo(
+          await sleepUntil(
             nextMinute(Date.now(), (time) => isDue(new Date(+time + offset * 15 * MINUTE_MS))) + 1000,
           );
           const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
@@ -218,7 +218,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
       { hours: 7, occurrence: "last", fails: false },
     ];
     for (const { hours, occurrence, fails } of deliveries) {
-      await goTo(start + hours * HOUR_MS + 1000);
+      await sleepUntil(start + hours * HOUR_MS + 1000);
       await cron.run({ ...options, occurrence }, () => {
         if (fails) throw new Error("down");
       });
@@ -232,10 +232,10 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     const reported = Promise.withResolvers<readonly Missed[]>();
     const options = { job: f.name(), schedule: "0 0 * * *", onMissed: reported.resolve };
     const { cron } = cronClient(f);
-    await goTo(start);
+    await sleepUntil(start);
     const ahead = cronClient(f, { clock: { ...systemClock, wall: () => Date.now() + 365 * DAY_MS } });
     await ahead.cron.run(options, () => {});
-    await goTo(start + 2 * DAY_MS + HOUR_MS);
+    await sleepUntil(start + 2 * DAY_MS + HOUR_MS);
     const { jobs } = await cron.status({ prefix: options.job });
     expect(jobs).toMatchObject([{ state: "missed", overdueSince: new Date(start + DAY_MS) }]);
     await cron.run(options, () => {});
@@ -248,15 +248,15 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const reported = Promise.withResolvers<readonly Missed[]>();
     const run = () => cron.run({ job, schedule: "0 0 * * 0-6", onMissed: reported.resolve }, () => {});
-    await goTo(start);
+    await sleepUntil(start);
     await run();
     const states = new Set<unknown>();
     for (let minutes = -5; minutes <= 20; minutes++) {
-      await goTo(start + 91 * DAY_MS + minutes * MINUTE_MS + 500);
+      await sleepUntil(start + 91 * DAY_MS + minutes * MINUTE_MS + 500);
       states.add((await cron.status({ prefix: job })).jobs.find((one) => one.job === job)?.state);
     }
     expect([...states]).toEqual(["missed", undefined]);
-    await goTo(start + 300 * DAY_MS);
+    await sleepUntil(start + 300 * DAY_MS);
     await run();
     expect(await reported.promise).toHaveLength(100);
   });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { identify } from "../../../packages/sdk/cron/job/identify-occurrence.ts";
+import { identifyOccurrence } from "../../../packages/sdk/cron/job/identify-occurrence.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 
 /** A cron field and the values it matches. */
@@ -71,7 +71,8 @@ it("each trigger gets a unique occurrence ID that two machines agree on, in any 
         };
         const named = namesItsTime ? { ...options, occurrence: new Date(time) } : options;
         const [one, other] = percentLate.map(
-          (percent) => identify(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,
+          (percent) =>
+            identifyOccurrence(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,
         );
         expect(other, `${schedule} at ${new Date(time).toISOString()}`).toBe(one);
         return one;

@@ -11,22 +11,26 @@ export interface KnownSchedule {
   readonly isAtMostDaily: boolean;
 }
 
-const at = (time: Date, hours: readonly number[], minute = 0) =>
+const isAt = (time: Date, hours: readonly number[], minute = 0) =>
   hours.includes(time.getUTCHours()) && time.getUTCMinutes() === minute;
 const isWeekday = (time: Date) => time.getUTCDay() % 6 !== 0;
 
 export const SCHEDULES: readonly KnownSchedule[] = [
   { expression: "*/5 * * * *", isDue: (time) => time.getUTCMinutes() % 5 === 0, isAtMostDaily: false },
-  { expression: "0 9-12 * * *", isDue: (time) => at(time, [9, 10, 11, 12]), isAtMostDaily: false },
-  { expression: "30 2,15 * * *", isDue: (time) => at(time, [2, 15], 30), isAtMostDaily: false },
-  { expression: "0 2 * * *", isDue: (time) => at(time, [2]), isAtMostDaily: true },
-  { expression: "0 9 * * MON-FRI", isDue: (time) => at(time, [9]) && isWeekday(time), isAtMostDaily: true },
+  { expression: "0 9-12 * * *", isDue: (time) => isAt(time, [9, 10, 11, 12]), isAtMostDaily: false },
+  { expression: "30 2,15 * * *", isDue: (time) => isAt(time, [2, 15], 30), isAtMostDaily: false },
+  { expression: "0 2 * * *", isDue: (time) => isAt(time, [2]), isAtMostDaily: true },
+  { expression: "0 9 * * MON-FRI", isDue: (time) => isAt(time, [9]) && isWeekday(time), isAtMostDaily: true },
   {
     expression: "0 0 * * SUN",
-    isDue: (time) => at(time, [0]) && time.getUTCDay() === 0,
+    isDue: (time) => isAt(time, [0]) && time.getUTCDay() === 0,
     isAtMostDaily: true,
   },
-  { expression: "0 0 1 * *", isDue: (time) => at(time, [0]) && time.getUTCDate() === 1, isAtMostDaily: true },
+  {
+    expression: "0 0 1 * *",
+    isDue: (time) => isAt(time, [0]) && time.getUTCDate() === 1,
+    isAtMostDaily: true,
+  },
 ];
 
 export interface Scheduler {
@@ -40,7 +44,7 @@ export interface Scheduler {
   options(expression: string, scheduledAt: number): Partial<CronRunOptions>;
 }
 
-const vercel = (headers: Record<string, string>) => fromVercel({ headers: new Headers(headers) });
+const vercelOptions = (headers: Record<string, string>) => fromVercel({ headers: new Headers(headers) });
 
 export const SCHEDULERS: Readonly<Record<string, Scheduler>> = {
   Cloudflare: {
@@ -52,14 +56,14 @@ export const SCHEDULERS: Readonly<Record<string, Scheduler>> = {
     delayMs: [0, 59 * MINUTE_MS],
     missedAfterMs: 62 * MINUTE_MS,
     atMostDaily: true,
-    options: (expression) => vercel({ "x-vercel-cron-schedule": expression }),
+    options: (expression) => vercelOptions({ "x-vercel-cron-schedule": expression }),
   },
   "Vercel Schedules": {
     delayMs: [0, 15 * MINUTE_MS],
     missedAfterMs: 17 * MINUTE_MS,
     atMostDaily: true,
     options: (expression, scheduledAt) =>
-      vercel({
+      vercelOptions({
         "x-vercel-cron-schedule": expression,
         "x-vercel-schedule-name": "job",
         "x-vercel-schedule-scheduled-at": new Date(scheduledAt).toISOString(),

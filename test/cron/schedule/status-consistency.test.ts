@@ -1,15 +1,15 @@
 import { expect, it, vi } from "vitest";
 import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { cronClient, fails, startRun } from "../client.ts";
-import { goTo } from "./time.ts";
+import { cronClient, startRun, throwing } from "../client.ts";
+import { sleepUntil } from "./time.ts";
 
 const schedule = "0 * * * *";
 
 onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
   async function goToNextHour(): Promise<number> {
     const at = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
-    await goTo(at);
+    await sleepUntil(at);
     return at;
   }
 
@@ -30,9 +30,9 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
       const first = await goToNextHour();
       const skipped = new Date(first + HOUR_MS);
       const long = await startRun(cron, options);
-      await goTo(skipped.getTime());
+      await sleepUntil(skipped.getTime());
       for (let i = 0; i < deliveries; i++) await cron.run(options, () => {});
-      await goTo(first + 70 * MINUTE_MS);
+      await sleepUntil(first + 70 * MINUTE_MS);
       long.end();
       await long.outcome;
       const expected = { state: "missed", overdueSince: skipped, missed: [skipped] };
@@ -45,7 +45,7 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
   );
 
   it.each([
-    ["failed", fails("down")],
+    ["failed", throwing("down")],
     ["abandoned", () => new Promise<void>(() => {})],
   ])(
     "cron.missed and onMissed both report a run in state %s, even if the next occurrence runs on time",
@@ -61,7 +61,7 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
       };
       const first = await goToNextHour();
       await cron.run(options, work);
-      await goTo(first + HOUR_MS);
+      await sleepUntil(first + HOUR_MS);
       await cron.run(options, () => {});
       const missed = await cron.missed(options.job, { schedule, since: new Date(first) });
       expect(missed).toMatchObject([{ scheduledAt: new Date(first), state }]);
@@ -74,7 +74,7 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
     const options = { job: f.name(), schedule, occurrence: "message-1" };
     const first = await goToNextHour();
     await cron.run(options, () => {});
-    await goTo(first + 65 * MINUTE_MS);
+    await sleepUntil(first + 65 * MINUTE_MS);
     await cron.run(options, () => {});
     const second = new Date(first + HOUR_MS);
     const expected = { state: "missed", overdueSince: second, missed: [second] };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { namedOccurrence } from "../../../packages/sdk/cron/schedule/occurrence.ts";
+import { parseOccurrence } from "../../../packages/sdk/cron/schedule/occurrence.ts";
 import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
-const occurrence = (given: string) => namedOccurrence(given, Number.POSITIVE_INFINITY);
+const occurrence = (given: string) => parseOccurrence(given, Number.POSITIVE_INFINITY);
 
 describe("parsing an occurrence string", () => {
   it.each([

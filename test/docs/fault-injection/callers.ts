@@ -7,8 +7,8 @@ import { simulateReadableStream } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import type { Pasted } from "./load-recipe.ts";
-import { askProvider, PROVIDER, sleep, work } from "./provider.ts";
+import type { RecipeExports } from "./load-recipe.ts";
+import { callProvider, PROVIDER_URL, sleep, work } from "./provider.ts";
 
 // Simulated clients, schedulers, and queues that call recipes.
 
@@ -19,19 +19,19 @@ export const EVENT = {
   credits: 10,
   thread: "7",
   item: "book",
-  url: `${PROVIDER}/work`,
+  url: `${PROVIDER_URL}/work`,
 };
 const ctx = { waitUntil() {} };
 
 /** Calls a recipe. Throwing or returning a status of 400 or higher is a failure. */
-export type Call = (app: Pasted, caller: Caller) => unknown;
+export type Call = (app: RecipeExports, caller: Caller) => unknown;
 
 /** Each test starts at this time on a new day. */
-export const DAILY = "0 2 * * *";
+export const DAILY_CRON = "0 2 * * *";
 export const scheduledAt = () => new Date(new Date().setUTCHours(2, 0, 0, 0));
 
 export class Caller {
-  readonly #gone = new AbortController();
+  readonly #abortController = new AbortController();
   /** Identifies the operation, wherever a recipe expects an ID. */
   readonly id: string;
   readonly scheduledAt: Date | undefined;
@@ -45,8 +45,8 @@ export class Caller {
     return { ...EVENT, id: this.id, order: this.id };
   }
 
-  leave(): void {
-    this.#gone.abort();
+  disconnect(): void {
+    this.#abortController.abort();
   }
 
   /** Builds a request with everything any recipe needs. */
@@ -58,9 +58,9 @@ export class Caller {
       "idempotency-key": this.id,
       "upstash-message-id": this.id,
       "x-signature": createHmac("sha256", SECRET).update(body).digest("hex"),
-      "x-vercel-cron-schedule": DAILY,
+      "x-vercel-cron-schedule": DAILY_CRON,
     };
-    const { signal } = this.#gone;
+    const { signal } = this.#abortController;
     return new Request(`https://app.test${path}`, { method: "POST", headers, body, signal, ...init });
   }
 
@@ -70,55 +70,61 @@ export class Caller {
 
   /** Sends the request to a Node server over an in-memory connection. */
   async send(target: Server | RequestListener, path = `/invoices/${this.id}/pay`): Promise<Response> {
-    const [near, far] = duplexPair();
-    near.once("close", () => far.destroy());
-    (target instanceof Server ? target : createServer(target)).emit("connection", far);
+    const [clientSocket, serverSocket] = duplexPair();
+    clientSocket.once("close", () => serverSocket.destroy());
+    (target instanceof Server ? target : createServer(target)).emit("connection", serverSocket);
     const headers = Object.fromEntries(this.request().headers);
-    const { signal } = this.#gone;
-    const sent = httpRequest({ method: "POST", path, headers, signal, createConnection: () => near });
-    const [answer] = await once(sent.end(JSON.stringify(this.event)), "response");
-    return new Response(await text(answer), { status: answer.statusCode });
+    const { signal } = this.#abortController;
+    const outgoing = httpRequest({
+      method: "POST",
+      path,
+      headers,
+      signal,
+      createConnection: () => clientSocket,
+    });
+    const [response] = await once(outgoing.end(JSON.stringify(this.event)), "response");
+    return new Response(await text(response), { status: response.statusCode });
   }
 }
 
 export const get: Call = (app, caller) => app.GET(caller.request("/cron?task=backup"));
 export const post: Call = (app, caller) => app.POST(caller.request(), { params: { id: caller.id } });
 export const postForm: Call = (app, caller) => app.POST(caller.form());
-export const action: Call = async (app, caller) => app.buy(await caller.form().formData());
-export const worker: Call = (app, caller) => app.default.fetch(caller.request(), process.env, ctx);
-export const served: Call = (app, caller) => app.registered(caller.request());
-export const listening =
+export const callServerAction: Call = async (app, caller) => app.buy(await caller.form().formData());
+export const callWorker: Call = (app, caller) => app.default.fetch(caller.request(), process.env, ctx);
+export const callRegisteredHandler: Call = (app, caller) => app.registered(caller.request());
+export const callNodeServer =
   (path?: string): Call =>
   (app, caller) =>
     caller.send(app.registered, path);
-export const tick: Call = (app) => app.registered({ date: scheduledAt() });
+export const fireCronTick: Call = (app) => app.registered({ date: scheduledAt() });
 
-export const withEvent =
+export const callWithEvent =
   (name: string): Call =>
   (app, caller) =>
     app[name]({ request: caller.request(), locals: { user: { id: "ann" } } });
 
-export const hono =
+export const callHonoApp =
   (path: string, init?: RequestInit): Call =>
   ({ app }, caller) =>
     app.fetch(caller.request(path, init));
 
-export const trigger: Call = (app) => {
-  const controller = { cron: DAILY, scheduledTime: scheduledAt().getTime() };
+export const fireCronTrigger: Call = (app) => {
+  const controller = { cron: DAILY_CRON, scheduledTime: scheduledAt().getTime() };
   return app.default.scheduled(controller, { ...process.env, DB: { exec: work } }, ctx);
 };
 
-export const lambda: Call = ({ handler }, caller) => {
+export const invokeLambda: Call = ({ handler }, caller) => {
   const timeoutMs = 60_000;
-  const end = Date.now() + timeoutMs;
+  const deadline = Date.now() + timeoutMs;
   const resources = ["arn:aws:events:eu-central-1:1:rule/report"];
   const time = (caller.scheduledAt ?? scheduledAt()).toISOString();
   const event = { pathParameters: { id: caller.id }, time, resources };
-  const answer = handler(event, { getRemainingTimeInMillis: () => end - Date.now() });
-  return Promise.race([answer, sleep(timeoutMs).then(() => ({ statusCode: 504 }))]);
+  const invocation = handler(event, { getRemainingTimeInMillis: () => deadline - Date.now() });
+  return Promise.race([invocation, sleep(timeoutMs).then(() => ({ statusCode: 504 }))]);
 };
 
-export const queue: Call = async (app, caller) => {
+export const deliverQueueBatch: Call = async (app, caller) => {
   let status = 200;
   const malformed = { body: null, retry() {} };
   await app.default.queue({
@@ -128,20 +134,20 @@ export const queue: Call = async (app, caller) => {
 };
 
 /** The sender already received a 200, so failures only appear in the log. Background rejections go unhandled. */
-export const answeredFirst: Call = async ({ answerFirst }, { event }) => {
+export const callAckFirstWebhook: Call = async ({ answerFirst }, { event }) => {
   const { calls: errors } = vi.mocked(console.error).mock;
-  const before = errors.length;
+  const errorCountBefore = errors.length;
   await new Promise<void>((resolve) =>
-    answerFirst(event, askProvider, (reply: Promise<void>) => void reply.finally(resolve)),
+    answerFirst(event, callProvider, (reply: Promise<void>) => void reply.finally(resolve)),
   );
-  return { status: errors.length > before ? 500 : 200 };
+  return { status: errors.length > errorCountBefore ? 500 : 200 };
 };
 
 /** Runs each step as its final attempt. workflow-recipe.test.ts covers retries. */
-export const workflow: Call = ({ Import }, caller) =>
-  new Import().run({ payload: caller.event }, { do: (...args: Pasted[]) => args.at(-1)() });
+export const runWorkflow: Call = ({ Import }, caller) =>
+  new Import().run({ payload: caller.event }, { do: (...args: RecipeExports[]) => args.at(-1)() });
 
-export const overService =
+export const requestViaService =
   (name: string): Call =>
   (app) =>
     createClient({
@@ -151,29 +157,29 @@ export const overService =
     }).request("document:42", work);
 
 /** A candidate that stops after one term as leader, or after a minute without being elected. */
-export const candidate: Call = async ({ lead }) => {
+export const runCandidate: Call = async ({ lead }) => {
   const stop = new AbortController();
   setTimeout(() => stop.abort(), 60_000);
-  let turn: Promise<void> | undefined;
-  await lead(() => (turn = work().finally(() => stop.abort())), stop.signal);
-  return turn ?? { status: 503 };
+  let leaderTerm: Promise<void> | undefined;
+  await lead(() => (leaderTerm = work().finally(() => stop.abort())), stop.signal);
+  return leaderTerm ?? { status: 503 };
 };
 
-export const bunRoute: Call = ({ registered }, caller) =>
+export const callBunRoute: Call = ({ registered }, caller) =>
   registered.routes["/invoices/:id/pay"].POST(Object.assign(caller.request(), { params: { id: caller.id } }));
 
-export const vercelFunction: Call = (app, caller) =>
+export const callVercelFunction: Call = (app, caller) =>
   caller.send((request, response) =>
     app.default(request, response).catch((error: Error) => response.writeHead(500).end(error.message)),
   );
 
-export const shipment: Call = (app, caller) => {
+export const postShipment: Call = (app, caller) => {
   app.server ??= app.serve(3000, () => work().then(() => "parcel"));
   return caller.send(app.server, "/shipments");
 };
 
 /** The model call does the work. It starts after the response, so failures appear as stream events. */
-export const chat: Call = async ({ answer }, caller) => {
+export const sendChatMessage: Call = async ({ answer }, caller) => {
   const model = new MockLanguageModelV4({
     async doStream() {
       await work();
@@ -182,7 +188,7 @@ export const chat: Call = async ({ answer }, caller) => {
         finishReason: { unified: "stop" },
         usage: { inputTokens: {}, outputTokens: {} },
       };
-      return { stream: simulateReadableStream<Pasted>({ chunks: [finish] }) };
+      return { stream: simulateReadableStream<RecipeExports>({ chunks: [finish] }) };
     },
   });
   const thread = { id: "7", load: async () => [], save: async () => {} };

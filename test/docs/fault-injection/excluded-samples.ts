@@ -1,5 +1,5 @@
 /** Samples excluded from the recipe table, grouped by reason. */
-export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
+export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
   "It only shows what a call answers, and snippets.tools.test.ts runs it.": [
     "occurrences-deliver",
     "start-race-condition",

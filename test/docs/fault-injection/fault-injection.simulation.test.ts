@@ -4,12 +4,12 @@ import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { listPages } from "../../support/pagination.ts";
 import { Caller, SECRET, scheduledAt } from "./callers.ts";
-import { applies, FAULTS, type Scenario } from "./faults.ts";
-import { type Pasted, paste } from "./load-recipe.ts";
-import { surroundings } from "./platforms.ts";
-import { PROVIDER, Provider, sleep } from "./provider.ts";
+import { FAULTS, faultApplies, type Scenario } from "./faults.ts";
+import { loadRecipe, type RecipeExports } from "./load-recipe.ts";
+import { mockEnvironment } from "./platforms.ts";
+import { PROVIDER_URL, Provider, sleep } from "./provider.ts";
 import { Shutdown } from "./shutdown.ts";
-import { type Row, TABLE } from "./table.ts";
+import { RECIPES, type RecipeSpec } from "./table.ts";
 
 // Runs each recipe in the table under each injected fault. An unhandled rejection, which would crash a process, fails
 // the test.
@@ -24,7 +24,9 @@ const DATABASE_FAULTS = {
 const NO_ANSWER_MS = 10 * 60_000;
 
 const recipes = await Promise.all(
-  Object.entries(TABLE).map(async ([address, row]) => [address, row, await paste(address, row)] as const),
+  Object.entries(RECIPES).map(
+    async ([address, row]) => [address, row, await loadRecipe(address, row)] as const,
+  ),
 );
 type Run = (typeof recipes)[number][2];
 
@@ -38,7 +40,7 @@ onEveryEngine("fault injection", (f) => {
   });
 
   describe.each(recipes)("%s", (address, row, run) => {
-    const faults = Object.entries(FAULTS).filter(([name]) => applies(name, row, address));
+    const faults = Object.entries(FAULTS).filter(([name]) => faultApplies(name, row, address));
 
     it.each(faults)("%s", async (name, fault) => {
       const namespace = name === "a namespace is set" ? "staging" : undefined;
@@ -47,7 +49,7 @@ onEveryEngine("fault injection", (f) => {
       await fault(scenario);
       await sleep(5000);
 
-      const { done, mostAtOnce } = scenario.provider;
+      const { done, peakConcurrency: mostAtOnce } = scenario.provider;
       if (row.runs === "once") expect(done, "the work is repeated").toBeLessThanOrEqual(scenario.ids.size);
       if (row.runs !== "side by side") expect(mostAtOnce, "the work overlaps").toBeLessThan(2);
       const locks = (await listPages(f.client({ namespace }).locks)).flat();
@@ -59,11 +61,11 @@ onEveryEngine("fault injection", (f) => {
   });
 });
 
-async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Scenario> {
+async function beginDay({ gateway }: Fixture, row: RecipeSpec, run: Run): Promise<Scenario> {
   await sleep(scheduledAt().getTime() + DAY_MS - Date.now());
   vi.stubEnv("UPSTASH_REDIS_REST_URL", gateway.url);
   vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-  for (const name of URLS) vi.stubEnv(name, PROVIDER);
+  for (const name of URLS) vi.stubEnv(name, PROVIDER_URL);
   for (const name of SECRETS) vi.stubEnv(name, SECRET);
   let reports = "";
   const report = (...parts: unknown[]) => (reports += format(...parts));
@@ -76,9 +78,9 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Scena
     String(url).startsWith(gateway.url) ? toDatabase(url, init) : provider.fetch(url, init),
   );
 
-  const app: Pasted = {};
+  const app: RecipeExports = {};
   const shutdown = new Shutdown();
-  const around = surroundings((registered) => Object.assign(app, { registered }), shutdown);
+  const around = mockEnvironment((registered) => Object.assign(app, { registered }), shutdown);
   if (row.call) {
     // Frameworks start up between timers, so advance virtual time in small steps or it would jump to their timeouts.
     const smallSteps = setInterval(() => {}, 100);
@@ -93,7 +95,7 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Scena
 
   async function call(caller: Caller): Promise<boolean> {
     try {
-      const answer: Pasted = await (row.call ? row.call(app, caller) : run(around));
+      const answer: RecipeExports = await (row.call ? row.call(app, caller) : run(around));
       const body = answer instanceof Response ? await answer.text() : "";
       const hasFailed = (answer?.status ?? answer?.statusCode) >= 400;
       if (hasFailed) report(body);

@@ -1,15 +1,15 @@
 import { expect, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
 import { Caller } from "./callers.ts";
-import { BREAKDOWN, type Provider, sleep } from "./provider.ts";
+import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./provider.ts";
 import { sourcesAt } from "./sources.ts";
-import type { Row } from "./table.ts";
+import type { RecipeSpec } from "./table.ts";
 
 export type DatabaseState = "up" | "50 ms away" | "down" | "out of quota";
 
 /** A running recipe that starts with an empty database. */
 export interface Scenario {
-  readonly row: Row;
+  readonly row: RecipeSpec;
   readonly provider: Provider;
   /** IDs of the operations that callers requested. */
   readonly ids: ReadonlySet<string>;
@@ -33,7 +33,7 @@ const failingWork =
   async ({ row, provider, call, reports }) => {
     provider.fault = fault;
     expect(await call(), "failed work is answered as a success").toBe(false);
-    if (fault === "throw") expect(reports(), "the cause is swallowed").toContain(BREAKDOWN);
+    if (fault === "throw") expect(reports(), "the cause is swallowed").toContain(PROVIDER_ERROR_MESSAGE);
     await sleep(1000);
     await call();
     const isFinal = row.neverRetries === "after a throw" ? fault === "throw" : row.neverRetries;
@@ -61,26 +61,27 @@ const outageAfter =
     await sleep(LONGEST_LEASE_MS);
   };
 
-const spoiledReply =
+const corruptedReply =
   (body: string, status: number): Fault =>
   async ({ provider, call }) => {
     provider.afterWork = () => {
       const send = fetch;
-      const spoil: typeof fetch = (...request) => send(...request).then(() => new Response(body, { status }));
-      vi.stubGlobal("fetch", vi.fn(send).mockImplementationOnce(spoil));
+      const corruptingFetch: typeof fetch = (...request) =>
+        send(...request).then(() => new Response(body, { status }));
+      vi.stubGlobal("fetch", vi.fn(send).mockImplementationOnce(corruptingFetch));
     };
     expect([await call(), provider.done]).toEqual([true, 1]);
   };
 
-async function callConcurrently({ row, provider, call }: Scenario, callers: number): Promise<void> {
+async function callConcurrently({ row, provider, call }: Scenario, callerCount: number): Promise<void> {
   const doneAtSuccess: number[] = [];
   await Promise.all(
-    Array.from({ length: callers }, async () => (await call()) && doneAtSuccess.push(provider.done)),
+    Array.from({ length: callerCount }, async () => (await call()) && doneAtSuccess.push(provider.done)),
   );
   expect(doneAtSuccess).not.toEqual([]);
   expect(provider.done).toBe(row.runs === "once" || row.skipsDuplicates ? 1 : doneAtSuccess.length);
   if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
-  if (row.permits) expect(provider.mostAtOnce, "peak concurrency").toBeLessThanOrEqual(row.permits);
+  if (row.permits) expect(provider.peakConcurrency, "peak concurrency").toBeLessThanOrEqual(row.permits);
 }
 
 /** Fault scenarios. After each, the runner checks for overlapping or duplicate work and leaked locks. */
@@ -100,7 +101,7 @@ export const FAULTS = {
     const caller = new Caller();
     const first = call(caller);
     await sleep(provider.workMs / 2);
-    caller.leave();
+    caller.disconnect();
     await Promise.all([first, call(), sleep(provider.workMs)]);
     expect(provider.done).toBeGreaterThan(0);
   },
@@ -120,7 +121,7 @@ export const FAULTS = {
     const callers = Array.from({ length: 2 * permits + 1 }, (_, index) => new Caller(`caller-${index}`));
     expect(await Promise.all(callers.map((caller) => call(caller)))).not.toContain(false);
     expect(provider.done).toBe(callers.length);
-    expect(provider.mostAtOnce, "peak concurrency").toBe(permits);
+    expect(provider.peakConcurrency, "peak concurrency").toBe(permits);
   },
 
   async "two events arrive for one customer"({ provider, call }) {
@@ -130,7 +131,7 @@ export const FAULTS = {
       true,
       2,
     ]);
-    expect(provider.mostAtOnce, "peak concurrency").toBe(1);
+    expect(provider.peakConcurrency, "peak concurrency").toBe(1);
   },
 
   async "another id"({ row, provider, call }) {
@@ -158,14 +159,14 @@ export const FAULTS = {
 
   async "the server is asked to stop"({ provider, call, terminate }) {
     provider.workMs = 20_000;
-    const answer = call();
+    const pendingCall = call();
     await sleep(1000);
     await terminate();
-    expect([provider.done, await answer]).toEqual([1, true]);
+    expect([provider.done, await pendingCall]).toEqual([1, true]);
   },
 
-  "a reply is cut off": spoiledReply('{"r', 200),
-  "the database answers 429": spoiledReply('{"message":"Too Many Requests"}', 429),
+  "a reply is cut off": corruptedReply('{"r', 200),
+  "the database answers 429": corruptedReply('{"message":"Too Many Requests"}', 429),
   "the database is down before the work": outageBefore("down"),
   "the quota is used up before the work": outageBefore("out of quota"),
   "the database is down after the work": outageAfter("down"),
@@ -193,7 +194,7 @@ export const FAULTS = {
 } satisfies Record<string, Fault>;
 
 /** Some scenarios test guarantees that not every recipe makes. */
-export function applies(fault: string, row: Row, address: string): boolean {
+export function faultApplies(fault: string, row: RecipeSpec, address: string): boolean {
   const contains = (text: string) => sourcesAt(address).some(({ code }) => code.includes(text));
   const conditions: Record<string, boolean> = {
     "100 callers arrive at once": row.call !== undefined,
@@ -208,5 +209,5 @@ export function applies(fault: string, row: Row, address: string): boolean {
     "the database answers 429": contains("createStore"),
     "the namespace is empty": contains("HOLDFAST_NAMESPACE"),
   } satisfies Partial<Record<keyof typeof FAULTS, boolean>>;
-  return (conditions[fault] ?? true) && !(fault in (row.spared ?? {}));
+  return (conditions[fault] ?? true) && !(fault in (row.skippedFaults ?? {}));
 }

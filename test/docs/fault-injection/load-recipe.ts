@@ -3,33 +3,35 @@ import { join } from "node:path";
 import ts from "typescript-api";
 import { ENTRIES } from "../../../scripts/package/entries.ts";
 import { ROOT, sourcesAt } from "./sources.ts";
-import type { Row } from "./table.ts";
+import type { RecipeSpec } from "./table.ts";
 
 /** A recipe's top-level declarations and default export. */
 // biome-ignore lint/suspicious/noExplicitAny: recipes are compiled at runtime. snippets.tools.test.ts checks their types.
-export type Pasted = any;
+export type RecipeExports = any;
 
 /** The mock modules and globals available to a recipe. */
-export interface Surroundings {
+export interface RecipeEnvironment {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly globals: Readonly<Record<string, unknown>>;
 }
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
-const LIBRARIES = ["test", "examples/node-servers", "examples/schedulers"].map((path) => join(ROOT, path));
+const LIBRARY_PATHS = ["test", "examples/node-servers", "examples/schedulers"].map((path) =>
+  join(ROOT, path),
+);
 const require = createRequire(import.meta.url);
 
 /**
  * Compiles a recipe to run repeatedly, each time as if in a new process. Call this before starting virtual time, which
  * doesn't wait for imports.
  */
-export async function paste(address: string, { edits = {}, start = "" }: Row) {
+export async function loadRecipe(address: string, { edits = {}, start = "" }: RecipeSpec) {
   const [source, ...others] = sourcesAt(address);
   if (!source || others.length > 0) throw new Error(`"${address}" must name exactly one block or file.`);
   let code = source.code + start;
-  for (const [placeholder, own] of Object.entries(edits)) {
+  for (const [placeholder, replacement] of Object.entries(edits)) {
     if (!code.includes(placeholder)) throw new Error(`${address} no longer has ${placeholder}`);
-    code = code.replace(placeholder, own);
+    code = code.replace(placeholder, replacement);
   }
 
   const entries: Record<string, unknown> = {};
@@ -50,9 +52,9 @@ export async function paste(address: string, { edits = {}, start = "" }: Row) {
     },
   });
 
-  return async ({ modules, globals }: Surroundings): Promise<Pasted> => {
+  return async ({ modules, globals }: RecipeEnvironment): Promise<RecipeExports> => {
     const load = (name: string) =>
-      modules[name] ?? entries[name] ?? require(require.resolve(name, { paths: LIBRARIES }));
+      modules[name] ?? entries[name] ?? require(require.resolve(name, { paths: LIBRARY_PATHS }));
     const scope = { ...globals, require: load, exports: {} };
     // Use a block so the recipe can shadow globals.
     await new AsyncFunction(...Object.keys(scope), `{${outputText}}`)(...Object.values(scope));

@@ -3,16 +3,16 @@ import { createRequire } from "node:module";
 import { vi } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
-import type { Pasted, Surroundings } from "./load-recipe.ts";
-import { askProvider, sleep, work, workWithStatusCode } from "./provider.ts";
+import type { RecipeEnvironment, RecipeExports } from "./load-recipe.ts";
+import { callProvider, sleep, work, workWithStatusCode } from "./provider.ts";
 import type { Shutdown } from "./shutdown.ts";
 
 const require = createRequire(import.meta.url);
 /** Express 4 is stricter: an error that a route doesn't forward becomes an unhandled rejection. */
 const express = require("express-4");
 
-const ignore = () => {};
-const same = <T>(value: T) => value;
+const noop = () => {};
+const identity = <T>(value: T) => value;
 
 /**
  * Mocks the platforms and anything that needs a socket, since virtual time doesn't wait for them. test/platforms,
@@ -21,20 +21,24 @@ const same = <T>(value: T) => value;
  * @param register - Receives the handler or server that the recipe passes to its platform.
  * @param shutdown - Simulates process signals and exit.
  */
-export function surroundings(register: (handler: Pasted) => void, shutdown: Shutdown): Surroundings {
+export function mockEnvironment(
+  register: (handler: RecipeExports) => void,
+  shutdown: Shutdown,
+): RecipeEnvironment {
   const env = { ...process.env };
   const registerLast = (...args: unknown[]) => register(args.at(-1));
   // Like the stores it replaces, this store is configured in code, so it doesn't read a namespace from the environment.
-  const ownStore = () => restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
+  const createMockStore = () =>
+    restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
   class TcpClient {
-    on = ignore;
-    connect = ignore;
-    destroy = ignore;
-    disconnect = ignore;
-    quit = ignore;
+    on = noop;
+    connect = noop;
+    destroy = noop;
+    disconnect = noop;
+    quit = noop;
   }
   class Croner {
-    constructor(_pattern: string, ...args: Pasted[]) {
+    constructor(_pattern: string, ...args: RecipeExports[]) {
       // Without the `catch` option, Croner leaves the rejection unhandled.
       const onError = args[0].catch ?? ((error: unknown) => void Promise.reject(error));
       register(() =>
@@ -69,27 +73,27 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
       express,
       ioredis: { Redis: TcpClient },
       redis: { createClient: () => new TcpClient() },
-      "holdfast/redis/ioredis": { ioredisStore: ownStore },
-      "holdfast/redis/node-redis": { nodeRedisStore: ownStore },
-      "holdfast/durable-object": { durableObjectStore: ownStore },
+      "holdfast/redis/ioredis": { ioredisStore: createMockStore },
+      "holdfast/redis/node-redis": { nodeRedisStore: createMockStore },
+      "holdfast/durable-object": { durableObjectStore: createMockStore },
       "node:timers/promises": { setTimeout: sleep },
-      "cloudflare:workers": { env, waitUntil: ignore, WorkflowEntrypoint: class {} },
+      "cloudflare:workers": { env, waitUntil: noop, WorkflowEntrypoint: class {} },
       "$app/env/private": env,
       "astro:env/server": { getSecret: (name: string) => env[name] },
       "@sveltejs/kit": { json: Response.json },
-      "next/navigation": { redirect: ignore },
-      "next/server": { connection: ignore, after: register },
-      "@nestjs/schedule": { Cron: () => ignore, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
+      "next/navigation": { redirect: noop },
+      "next/server": { connection: noop, after: register },
+      "@nestjs/schedule": { Cron: () => noop, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
       "@netlify/functions": { schedule: (_schedule: string, handler: unknown) => handler },
       "node-cron": { schedule: registerLast },
       croner: { Cron: Croner },
       "../your-code.js": {
-        sendDigest: askProvider,
+        sendDigest: callProvider,
         sendReminders: workWithStatusCode,
       },
       "../_shared/holdfast.js": standalone,
       "../_shared/your-code.ts": {
-        sendDigest: askProvider,
+        sendDigest: callProvider,
         verifiedEvent: (request: Request) => request.json(),
         supabase: { from: () => ({ insert: () => ({ throwOnError: work }) }) },
       },
@@ -101,15 +105,15 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
         env: { toObject: () => env, get: (name: string) => env[name] },
         serve: registerLast,
         cron: registerLast,
-        addSignalListener: ignore,
+        addSignalListener: noop,
       },
       navigator: {},
-      defineEventHandler: same,
+      defineEventHandler: identity,
       // Names that fragments expect their page or the reader to define.
       idempotent: standalone.idempotent,
       idempotentRun: standalone.idempotentRun,
       locks: createLocks(),
-      placeOrder: askProvider,
+      placeOrder: callProvider,
       sendReminders: work,
       work,
     },

@@ -1,5 +1,5 @@
-export const PROVIDER = "https://provider.test";
-export const BREAKDOWN = "the provider has broken down";
+export const PROVIDER_URL = "https://provider.test";
+export const PROVIDER_ERROR_MESSAGE = "the provider has broken down";
 
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -14,45 +14,45 @@ export class Provider {
   afterWork = () => {};
   /** How many times the side effect happened. */
   done = 0;
-  mostAtOnce = 0;
-  #running = 0;
-  readonly #paid = new Set<string>();
+  peakConcurrency = 0;
+  #activeCount = 0;
+  readonly #paidUrls = new Set<string>();
 
   fetch(url: string, { method = "GET", signal }: RequestInit = {}): Promise<Response> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       signal?.addEventListener("abort", () => reject(signal.reason));
-      this.#answer(url, method !== "GET" || url.endsWith("/work")).then(resolve, reject);
+      this.#respond(url, method !== "GET" || url.endsWith("/work")).then(resolve, reject);
     });
   }
 
-  async #answer(url: string, isWork: boolean): Promise<Response> {
+  async #respond(url: string, isWork: boolean): Promise<Response> {
     await sleep(10);
     const { fault } = this;
     if (fault && (isWork || fault === "refuse-any")) {
       this.fault = undefined;
-      if (fault === "throw") throw new TypeError(BREAKDOWN);
+      if (fault === "throw") throw new TypeError(PROVIDER_ERROR_MESSAGE);
       return Response.json({ error: "temporarily_unavailable" }, { status: 503 });
     }
-    if (!isWork) return Response.json({ paid: this.#paid.has(url) });
-    this.mostAtOnce = Math.max(this.mostAtOnce, ++this.#running);
+    if (!isWork) return Response.json({ paid: this.#paidUrls.has(url) });
+    this.peakConcurrency = Math.max(this.peakConcurrency, ++this.#activeCount);
     await sleep(this.workMs);
-    this.#running--;
+    this.#activeCount--;
     this.done++;
-    this.#paid.add(url);
+    this.#paidUrls.add(url);
     this.afterWork();
     return Response.json({ access_token: "access", refresh_token: "refresh", expires_in: 3600 });
   }
 }
 
 /** The user's operation, for recipes that check the response themselves. */
-export const askProvider = () => fetch(`${PROVIDER}/work`);
+export const callProvider = () => fetch(`${PROVIDER_URL}/work`);
 
 /** The user's operation, which throws on failure. */
 export async function work(): Promise<void> {
-  const { ok, status } = await askProvider();
+  const { ok, status } = await callProvider();
   if (!ok) throw new Error(`the provider answered ${status}`);
 }
 
 /** The user's operation as a Lambda handler. */
-export const workWithStatusCode = async () => ({ statusCode: (await askProvider()).status });
+export const workWithStatusCode = async () => ({ statusCode: (await callProvider()).status });

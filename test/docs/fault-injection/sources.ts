@@ -12,7 +12,7 @@ export interface Source {
   readonly code: string;
 }
 
-const BLOCK =
+const CODE_BLOCK_PATTERN =
   /^(?:<!-- id: (\S+) -->\n)?(?:(<!-- file: .*\n)|<!-- (?:test|app).*\n)? *```(?:[cm]?[jt]sx?|javascript|typescript)\b.*\n([\s\S]*?)^ *```$/gm;
 export const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
@@ -21,9 +21,10 @@ export const PAGES = globSync(["README.md", "docs/**/*.md"], {
   exclude: ["docs/maintainers/*", "docs/reference/api/*"],
 });
 const blocks = PAGES.flatMap((file) =>
-  [...read(file).matchAll(BLOCK)].flatMap(({ index, input, 1: id, 2: isExcerpt, 3: code = "" }) =>
-    // Excerpts are tested as part of their example.
-    isExcerpt ? [] : [{ id, file, line: input.slice(0, index).split("\n").length, code }],
+  [...read(file).matchAll(CODE_BLOCK_PATTERN)].flatMap(
+    ({ index, input, 1: id, 2: isExcerpt, 3: code = "" }) =>
+      // Excerpts are tested as part of their example.
+      isExcerpt ? [] : [{ id, file, line: input.slice(0, index).split("\n").length, code }],
   ),
 );
 const examples = globSync("examples/**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs}", {
@@ -37,6 +38,6 @@ export const SOURCES: readonly Source[] = [...blocks, ...examples];
 
 /** An address is an ID. If a source has multiple rows, each address adds ` > ` and a label. */
 export function sourcesAt(address: string): Source[] {
-  const [wanted] = address.split(" > ");
-  return SOURCES.filter(({ id }) => id === wanted);
+  const [sourceId] = address.split(" > ");
+  return SOURCES.filter(({ id }) => id === sourceId);
 }

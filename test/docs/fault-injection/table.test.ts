@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { NOT_RECIPES } from "./excluded-samples.ts";
+import { EXCLUDED_SAMPLES } from "./excluded-samples.ts";
 import { PAGES, read, SOURCES, type Source, sourcesAt } from "./sources.ts";
-import { TABLE } from "./table.ts";
+import { RECIPES } from "./table.ts";
 
-const addresses = [...Object.keys(TABLE), ...Object.values(NOT_RECIPES).flat()];
+const addresses = [...Object.keys(RECIPES), ...Object.values(EXCLUDED_SAMPLES).flat()];
 const placeOf = ({ file, line }: Source) => `${file}:${line}`;
 
 it("every code block and example in the docs is listed in table.ts or excluded-samples.ts", () => {

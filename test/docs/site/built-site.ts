@@ -6,12 +6,12 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
 
-export const SITE = join(import.meta.dirname, "../../../site");
-export const DIST = join(SITE, "dist");
+export const SITE_DIR = join(import.meta.dirname, "../../../site");
+export const DIST_DIR = join(SITE_DIR, "dist");
 /** GitHub Pages serves a site under the repository's name. */
-export const BASE = "/some-repository/";
+export const BASE_PATH = "/some-repository/";
 
-const TYPES: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html",
   ".js": "text/javascript",
   ".css": "text/css",
@@ -21,8 +21,8 @@ const TYPES: Readonly<Record<string, string>> = {
 /** Runs a Node script and rejects with its output if it fails. */
 export async function runInSite(...args: string[]): Promise<void> {
   // Override Vitest's NODE_ENV, which would produce a development build of Vue.
-  const env = { ...process.env, NODE_ENV: "production", SITE_PATH: BASE };
-  await promisify(execFile)(process.execPath, args, { cwd: SITE, env, maxBuffer: 2 ** 26 }).catch(
+  const env = { ...process.env, NODE_ENV: "production", SITE_PATH: BASE_PATH };
+  await promisify(execFile)(process.execPath, args, { cwd: SITE_DIR, env, maxBuffer: 2 ** 26 }).catch(
     ({ stdout, stderr }) => {
       throw new Error(`${args.join(" ")} failed:\n${stdout.slice(-3000)}${stderr}`);
     },
@@ -30,21 +30,23 @@ export async function runInSite(...args: string[]): Promise<void> {
 }
 
 /** Resolves a URL path to a built file, if one exists. */
-export function fileAt(path: string): string | undefined {
-  const file = join(DIST, decodeURIComponent(path.replace(/\/$/, "/index.html")).slice(BASE.length));
-  return path.startsWith(BASE) && existsSync(file) ? file : undefined;
+export function resolveFile(path: string): string | undefined {
+  const file = join(DIST_DIR, decodeURIComponent(path.replace(/\/$/, "/index.html")).slice(BASE_PATH.length));
+  return path.startsWith(BASE_PATH) && existsSync(file) ? file : undefined;
 }
 
 /** Serves only the built files, like a static host. */
 export async function serveSite() {
   const server = createServer((request, response) => {
-    const file = fileAt(new URL(request.url ?? "", "http://site").pathname);
+    const file = resolveFile(new URL(request.url ?? "", "http://site").pathname);
     if (!file) return void response.writeHead(404).end();
-    response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "text/plain" }).end(readFileSync(file));
+    response
+      .writeHead(200, { "content-type": CONTENT_TYPES[extname(file)] ?? "text/plain" })
+      .end(readFileSync(file));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`,
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE_PATH}`,
     close: () => server.close(),
   };
 }

@@ -6,10 +6,10 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { startChromium } from "../../support/chromium.ts";
-import { BASE, DIST, fileAt, runInSite, SITE, serveSite } from "./built-site.ts";
+import { BASE_PATH, DIST_DIR, resolveFile, runInSite, SITE_DIR, serveSite } from "./built-site.ts";
 
-const read = (file: string) => readFileSync(join(DIST, file), "utf8");
-const builtPages = () => globSync("**/*.html", { cwd: DIST });
+const read = (file: string) => readFileSync(join(DIST_DIR, file), "utf8");
+const builtPages = () => globSync("**/*.html", { cwd: DIST_DIR });
 const PHONE = { viewport: { width: 360, height: 740 } };
 const SOON = { timeout: 20_000 };
 
@@ -26,8 +26,8 @@ it("every internal link and image points to an existing file and anchor", () => 
     );
     return [...new Set(links)]
       .filter((link) => {
-        const { pathname, hash } = new URL(link, `http://site${BASE}${page}`);
-        const file = fileAt(pathname);
+        const { pathname, hash } = new URL(link, `http://site${BASE_PATH}${page}`);
+        const file = resolveFile(pathname);
         return (
           !file ||
           (hash && !readFileSync(file, "utf8").includes(` id="${decodeURIComponent(hash.slice(1))}"`))
@@ -41,15 +41,15 @@ it("every internal link and image points to an existing file and anchor", () => 
 
 it("llms.txt links to the Markdown guides and omits maintainer pages", () => {
   const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
-  expect(links).toContain(`${BASE}guides/locks.md`);
-  expect(links.filter((path) => !fileAt(path) || /maintainers\/|api\/extending/.test(path))).toEqual([]);
+  expect(links).toContain(`${BASE_PATH}guides/locks.md`);
+  expect(links.filter((path) => !resolveFile(path) || /maintainers\/|api\/extending/.test(path))).toEqual([]);
 });
 
 describe("npm run docs", () => {
   it("serves the site on the port given by --port", { timeout: 300_000 }, async () => {
     const port = await freePort();
     const server = spawn(process.execPath, ["run.ts", "--port", String(port)], {
-      cwd: SITE,
+      cwd: SITE_DIR,
       env: { ...process.env, NO_COLOR: "1" },
       stdio: ["ignore", "pipe", "inherit"],
     });
@@ -106,7 +106,7 @@ describe("the docs site in Chromium", () => {
 
   it("the home page shows the README's install command, six highlighted API calls, and a browser guide link", async () => {
     const page = await open("");
-    const install = /^npm install .*$/m.exec(readFileSync(join(SITE, "../README.md"), "utf8"))?.[0];
+    const install = /^npm install .*$/m.exec(readFileSync(join(SITE_DIR, "../README.md"), "utf8"))?.[0];
     expect(await page.locator(".language-sh code").textContent()).toBe(install);
     const code = (await page.locator(".calls pre").allTextContents()).join();
     for (const call of ["request", "update", "once", "idempotent", "cloudflareCron", "withVercelCron"])
@@ -189,7 +189,7 @@ describe("the docs site in Chromium", () => {
     const links = await page
       .locator(".VPSidebar a, .pager-link")
       .evaluateAll((all) => all.map((link) => link.getAttribute("href")));
-    expect(links.filter((link) => !link?.startsWith(`${BASE}reference/`))).toEqual([]);
+    expect(links.filter((link) => !link?.startsWith(`${BASE_PATH}reference/`))).toEqual([]);
     expect(await page.locator(".pager-link.next").getAttribute("href")).toContain("api/once");
     const sidebar = page.locator(".VPSidebar");
     expect(await sidebar.locator('a[href$="api/cron.html"]').isVisible()).toBe(true);
@@ -225,8 +225,8 @@ describe("the docs site in Chromium", () => {
         faults.push(`${path} is too wide`);
     }
     expect(faults).toEqual([]);
-    const written = globSync(".pages/**/*.md", { cwd: SITE }).flatMap(
-      (file) => readFileSync(join(SITE, file), "utf8").match(/^ *```mermaid/gm) ?? [],
+    const written = globSync(".pages/**/*.md", { cwd: SITE_DIR }).flatMap(
+      (file) => readFileSync(join(SITE_DIR, file), "utf8").match(/^ *```mermaid/gm) ?? [],
     );
     expect(drawn).toBe(written.length);
     expect(drawn).toBeGreaterThan(0);

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "v
 import { startChromium } from "../../support/chromium.ts";
 import { gate } from "../../support/event-order.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 import { type Database, startDatabase } from "./database.ts";
 import { SERVERS } from "./servers.ts";
-import { accept, type Item, type Respond, type Shop, startShop } from "./shop-backend.ts";
+import { acceptOrder, type Item, type Responder, type Shop, startShop } from "./shop-backend.ts";
 
 // Runs the same cases against every variant of the wrapper.
 
@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => everything.disposeAsync());
 
 /** Creates an item whose order gets no response until the test calls `finish`. */
-function slowItem(respond: Respond = accept): { readonly item: Item; finish(): void } {
+function slowItem(respond: Responder = acceptOrder): { readonly item: Item; finish(): void } {
   const { opened, open } = gate();
   return { item: shop.add((response, order) => opened.then(() => respond(response, order))), finish: open };
 }
@@ -75,7 +75,7 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
   function post({ name }: Item, init: RequestInit = {}): Promise<Response> {
     return fetch(`${url}/orders`, {
       method: "POST",
-      headers: byAnn(name),
+      headers: headersForAnn(name),
       body: JSON.stringify({ item: name }),
       ...init,
     });
@@ -101,7 +101,9 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
     const item = shop.add();
     expect([await send(item), await retry(item)]).toEqual(["201 1", "201 1 replayed"]);
     expect((await post(item)).headers.get("content-type")).toBe("application/json");
-    expect(await send(item, { headers: { ...byAnn(item.name), authorization: "Bearer bob" } })).toBe("201 2");
+    expect(await send(item, { headers: { ...headersForAnn(item.name), authorization: "Bearer bob" } })).toBe(
+      "201 2",
+    );
   });
 
   it("runs the handler for one of 10 concurrent requests, and returns 409 to the rest", async () => {
@@ -116,7 +118,7 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
 
   it("rejects a missing key or a key reused with a different body, and applies the body size limit", async () => {
     const [item, large] = [shop.add(), shop.add()];
-    const { "idempotency-key": _, ...withoutKey } = byAnn();
+    const { "idempotency-key": _, ...withoutKey } = headersForAnn();
     const withNote = (length: number, { name }: Item = item) => ({
       body: JSON.stringify({ item: name, note: "x".repeat(length) }),
     });

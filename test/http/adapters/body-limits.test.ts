@@ -10,7 +10,7 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 
 interface Options {
   readonly store: Store;
@@ -71,7 +71,7 @@ onRealEngine("maxRequestBytes in the idempotency wrappers", (fixture) => {
     async function uploader(start: Start, type: string, limit: Partial<Options> = {}) {
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
       const url = await start({ store, waitMs: 10_000, ...limit });
-      const headers = { ...byAnn(), "content-type": type };
+      const headers = { ...headersForAnn(), "content-type": type };
       return async (character: string) => {
         const blob = new Blob([`["${character.repeat(SIZE)}"]`]);
         const body = how === "in chunks" ? blob.stream() : blob;

@@ -13,7 +13,7 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 
 // Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.
 
@@ -49,7 +49,7 @@ describe.each([true, false])("idempotent() in Express with compareBody: %s", (co
         .Router()
         .use(lookUpUser, read, (request, response) => response.send(`${request.body} ${++orders}`));
       await using server = await serve(express().use(idempotent(router, { ...options, compareBody })));
-      const init = { method: "POST", headers: byAnn(), body: "book" };
+      const init = { method: "POST", headers: headersForAnn(), body: "book" };
       await expect(fetch(server.url, { ...init, signal: leave.signal })).rejects.toThrow();
       await closed.opened;
       expect(await (await fetch(server.url, init)).text()).toBe("book 1");
@@ -61,7 +61,7 @@ describe.concurrent("idempotent() in Express when the client disconnects from a 
   /** Returns the retry's response body and the time since the disconnect. */
   async function leaveAndRetry(stream: RequestHandler) {
     await using server = await serve(express().use(idempotent(stream, options)));
-    const init = { method: "POST", headers: byAnn(), body: "unread" };
+    const init = { method: "POST", headers: headersForAnn(), body: "unread" };
     await (await fetch(server.url, init)).body?.cancel();
     const leftAt = performance.now();
     const body = await (await fetch(server.url, init)).text();
@@ -128,7 +128,7 @@ describe.concurrent("idempotent() in Fastify when the client disconnects from a 
   ])("returns answer-not-kept to a retry if the handler %s", async (_, stream) => {
     await using app = fastify({ forceCloseConnections: true }).post("/", idempotentRoute(stream, options));
     const url = await app.listen({ port: 0, host: "127.0.0.1" });
-    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    const init = { method: "POST", headers: headersForAnn(), body: "{}" };
     await (await fetch(url, init)).body?.cancel();
     expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
   });
@@ -138,7 +138,7 @@ describe.concurrent("idempotent() in Fastify when the client disconnects from a 
     const route = idempotentRoute(stream, { ...options, waitMs: 3000, remember: ({ ok }) => ok });
     await using app = fastify({ forceCloseConnections: true }).post("/", route);
     const url = await app.listen({ port: 0, host: "127.0.0.1" });
-    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    const init = { method: "POST", headers: headersForAnn(), body: "{}" };
     await (await fetch(url, init)).body?.cancel();
     expect((await fetch(url, init)).status).toBe(409);
   });
@@ -155,7 +155,7 @@ it("idempotent() replays the full body of a slowly written HTTP/2 response", asy
   await once(server, "listening");
   const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   onTestFinished(() => session.close(() => server.close()));
-  const headers = { ":method": "POST", ...byAnn() };
+  const headers = { ":method": "POST", ...headersForAnn() };
   const send = () => text(session.request(headers).end());
   expect([await send(), await send()]).toEqual(["[1]", "[1]"]);
 });

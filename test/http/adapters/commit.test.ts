@@ -9,7 +9,7 @@ import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent, idempotentRun } from "../../../packages/sdk/http/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 import { httpError, optionsWith } from "./helpers.ts";
 
 // After `commit()`, no response lets the handler run again, in any framework.
@@ -71,7 +71,7 @@ describe.each(Object.entries(FORMS))("idempotentRun().commit() in %s", (_, creat
         idempotentRun(request)?.commit();
         return status;
       });
-      const headers = byAnn();
+      const headers = headersForAnn();
       const statuses: number[] = [];
       for (const body of ["[1]", "[1]", "[1]", "[2]"])
         statuses.push((await send({ method: "POST", headers, body })).status);
@@ -108,7 +108,7 @@ it.each([
         if (!isFirst) response.sendStatus(201);
       }),
     );
-    const init = { method: "POST", headers: byAnn(), body: "{}" };
+    const init = { method: "POST", headers: headersForAnn(), body: "{}" };
     const first = await send(init);
     bankHasAnswered.open();
     expect([first.status, (await send(init)).status]).toEqual(statuses);

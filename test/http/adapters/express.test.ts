@@ -11,8 +11,8 @@ import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
-import { byAnn } from "../app.ts";
-import { callerOf, httpError, type Options, optionsWith, otherError } from "./helpers.ts";
+import { headersForAnn } from "../app.ts";
+import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Express.
 
@@ -42,7 +42,7 @@ describe("idempotent() in Express", () => {
     );
     const { url, stop } = await serve(app);
     onTestFinished(stop);
-    return { send: callerOf(url), logged, url };
+    return { send: createCaller(url), logged, url };
   }
 
   it.each<[string, RequestHandler, string, boolean]>([
@@ -86,7 +86,7 @@ describe("idempotent() in Express", () => {
     ],
     [
       "replays the error response if the handler rejects with an upstream request's 429 error",
-      () => Promise.reject(otherError(429)),
+      () => Promise.reject(nonHttpError(429)),
       "429 no",
       true,
     ],
@@ -167,7 +167,7 @@ describe("idempotent() in Express", () => {
       const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
       const app = express().use(allowOrigin, express.json(), passOn, refuse);
       await using server = await serve(app);
-      const send = callerOf(server.url);
+      const send = createCaller(server.url);
       expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
     },
   );
@@ -180,7 +180,7 @@ describe("idempotent() in Express", () => {
     ],
     [
       "returns 422 for a corrected request if the 400 came from an upstream request's error",
-      otherError(400),
+      nonHttpError(400),
       "422 key-reused",
     ],
   ])("when a key is reused after a 400, %s", async (_, error, corrected) => {
@@ -223,7 +223,7 @@ describe("idempotent() in Express", () => {
     const { url } = await start((_request, response) => {
       response.once("close", closed.open).type("text/event-stream").write("data: one\n\n");
     });
-    const { body } = await fetch(url, { method: "POST", headers: byAnn() });
+    const { body } = await fetch(url, { method: "POST", headers: headersForAnn() });
     await body?.cancel();
     await expect(closed.opened).resolves.toBeUndefined();
   });
@@ -259,7 +259,7 @@ describe("idempotent() in Express", () => {
     });
     const app = express().use(allowOrigin, express.json(), middleware);
     await using server = await serve(app.post("/", middleware, (_, response) => response.send("paid")));
-    const send = callerOf(server.url);
+    const send = createCaller(server.url);
     expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
   });
 
@@ -297,7 +297,7 @@ describe("idempotent() in Express", () => {
         next();
       };
       const { send } = await start((_request, response) => response.send("saved"), {}, parseUpload);
-      const headers = { ...byAnn(), "content-type": "multipart/form-data; boundary=x" };
+      const headers = { ...headersForAnn(), "content-type": "multipart/form-data; boundary=x" };
       const upload = (body: string) => send({ headers, body });
       expect([await upload("one"), await upload("one"), await upload(otherContent)]).toEqual([
         "200 saved",
@@ -319,7 +319,7 @@ describe("idempotent() in Express", () => {
   it.each([3, 60_000])(
     "compares an unparsed body of %i bytes on retry, and leaves it readable for the handler",
     async (length) => {
-      const [headers, body] = [{ ...byAnn(), "content-type": "text/csv" }, "1".repeat(length)];
+      const [headers, body] = [{ ...headersForAnn(), "content-type": "text/csv" }, "1".repeat(length)];
       const { send } = await start((request, response) => void request.pipe(response));
       expect([
         await send({ headers, body }),
@@ -334,7 +334,7 @@ describe("idempotent() in Express", () => {
       (request, response) => void request.on("end", () => response.end("read")).resume(),
     );
     function upload(...chunks: Buffer[]): Promise<string> {
-      const headers = { ...byAnn(), "content-type": "text/csv" };
+      const headers = { ...headersForAnn(), "content-type": "text/csv" };
       return send({ headers, body: ReadableStream.from(chunks), duplex: "half" } as RequestInit);
     }
     expect([await upload(), await upload(Buffer.alloc(1_048_577))]).toEqual([

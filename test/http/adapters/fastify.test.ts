@@ -6,8 +6,8 @@ import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { byAnn } from "../app.ts";
-import { callerOf, httpError, type Options, optionsWith, otherError } from "./helpers.ts";
+import { headersForAnn } from "../app.ts";
+import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Fastify.
 
@@ -24,7 +24,7 @@ describe("idempotent() in Fastify", () => {
     );
     app.post("/", forFastify.idempotent(handler, optionsWith(options)));
     onTestFinished(() => app.close());
-    return callerOf(await app.listen({ host: "127.0.0.1", port: 0 }));
+    return createCaller(await app.listen({ host: "127.0.0.1", port: 0 }));
   }
 
   it.each<[string, RouteHandlerMethod, string, boolean]>([
@@ -86,7 +86,7 @@ describe("idempotent() in Fastify", () => {
     ],
     [
       "replays the error response if the handler rejects with an upstream request's 429 error",
-      () => Promise.reject(otherError(429)),
+      () => Promise.reject(nonHttpError(429)),
       "429 [no]",
       true,
     ],
@@ -116,7 +116,7 @@ describe("idempotent() in Fastify", () => {
       return reply.code(503).send("slow");
     });
     app.post("/", { handlerTimeout: 500 }, forFastify.idempotent(pay, optionsWith({})));
-    const headers = byAnn();
+    const headers = headersForAnn();
     const send = () => app.inject({ method: "POST", url: "/", headers, body: "{}" });
     await send();
     expect([(await send()).json().code, pay.mock.calls.length]).toEqual(["answer-not-kept", 1]);
@@ -127,7 +127,7 @@ describe("idempotent() in Fastify", () => {
       "/",
       forFastify.idempotent(async (request) => request.body, optionsWith({})),
     );
-    const headers = byAnn();
+    const headers = headersForAnn();
     const inject = () => app.inject({ method: "POST", url: "/", headers, payload: { a: 1 } });
     const [first, again] = [await inject(), await inject()];
     expect([first.body, again.body, again.headers["idempotent-replayed"]]).toEqual([
@@ -144,7 +144,7 @@ describe("idempotent() in Fastify", () => {
       "/",
       forFastify.idempotent((request) => buffer(request.body as Readable), optionsWith({})),
     );
-    const headers = { ...byAnn(), "content-type": "text/csv" };
+    const headers = { ...headersForAnn(), "content-type": "text/csv" };
     const inject = (payload: string) => app.inject({ method: "POST", url: "/", headers, payload });
     expect([(await inject("1,2")).body, (await inject("1,3")).statusCode]).toEqual(["1,2", 422]);
   });

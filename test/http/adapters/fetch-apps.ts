@@ -8,32 +8,32 @@ type Env = { readonly SHOP_URL: string };
 type Fetch = (request: Request, env: Env, context?: never) => Response | Promise<Response>;
 
 async function order(request: Request, { SHOP_URL }: Env): Promise<Response> {
-  const placed = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: await request.text() });
-  const headers = { "content-type": placed.headers.get("content-type") ?? "application/json" };
-  return new Response(placed.body, { status: placed.status, headers });
+  const shopResponse = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: await request.text() });
+  const headers = { "content-type": shopResponse.headers.get("content-type") ?? "application/json" };
+  return new Response(shopResponse.body, { status: shopResponse.status, headers });
 }
 
 async function checkOut(form: FormData, { SHOP_URL }: Env): Promise<Response> {
-  const placed = await fetch(`${SHOP_URL}/orders`, {
+  const shopResponse = await fetch(`${SHOP_URL}/orders`, {
     method: "POST",
     body: JSON.stringify({ item: form.get("item") }),
   });
   return new Response(null, {
     status: 303,
-    headers: { location: `${SHOP_URL}/thanks/${await placed.text()}` },
+    headers: { location: `${SHOP_URL}/thanks/${await shopResponse.text()}` },
   });
 }
 
-const FOR_FORMS = { scope: () => "guests", waitMs: 30_000 };
+const FORM_OPTIONS = { scope: () => "guests", waitMs: 30_000 };
 const keyOf = async (request: Pick<Request, "formData">) => (await request.formData()).get("key")?.toString();
 
 /** `(request, env, ctx)`, as in a Worker. */
-function withRequest(): Fetch {
+function createRequestApp(): Fetch {
   const orders: Fetch = idempotent(order);
   const checkout: Fetch = idempotent(
     async (request: Request, env: Env) => checkOut(await request.formData(), env),
     {
-      ...FOR_FORMS,
+      ...FORM_OPTIONS,
       key: keyOf,
     },
   );
@@ -41,14 +41,14 @@ function withRequest(): Fetch {
 }
 
 /** `({ request, … })`, as in SvelteKit and Remix. Remix handlers may throw their response. */
-function withEvent(): Fetch {
+function createEventApp(): Fetch {
   type Event = { readonly request: Request; readonly context: Env };
   const orders = idempotent(({ request, context }: Event) => order(request, context));
   const checkout = idempotent(
     async ({ request, context }: Event): Promise<Response> => {
       throw await checkOut(await request.formData(), context);
     },
-    { ...FOR_FORMS, key: ({ request }) => keyOf(request) },
+    { ...FORM_OPTIONS, key: ({ request }) => keyOf(request) },
   );
   return (request, context) =>
     (request.url.endsWith("/checkout") ? checkout : orders)({ request, context }).catch((thrown: unknown) =>
@@ -56,15 +56,15 @@ function withEvent(): Fetch {
     );
 }
 
-function withHono(): Fetch {
+function createHonoApp(): Fetch {
   return new Hono<{ Bindings: Env }>()
     .post("/orders", idempotency(), (c) => order(c.req.raw, c.env))
-    .post("/checkout", idempotency({ ...FOR_FORMS, key: (c) => keyOf(c.req) }), async (c) =>
+    .post("/checkout", idempotency({ ...FORM_OPTIONS, key: (c) => keyOf(c.req) }), async (c) =>
       checkOut(await c.req.formData(), c.env),
     ).fetch;
 }
 
-const APPS = { request: withRequest(), event: withEvent(), hono: withHono() };
+const APPS = { request: createRequestApp(), event: createEventApp(), hono: createHonoApp() };
 
 export default {
   async fetch(request: Request, env: Env & { readonly SHAPE: keyof typeof APPS }, context?: never) {

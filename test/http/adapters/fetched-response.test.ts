@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { serve } from "../../support/serve.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 
 it("idempotent() replays a chunked upstream response that the handler returns from fetch()", async () => {
   await using bank = await serve((_request, response) => response.write("pa", () => response.end("id")));
   const pay = idempotent(() => fetch(bank.url), { store: memoryStore(), waitMs: 10_000 });
-  const request = { method: "POST", headers: byAnn() };
+  const request = { method: "POST", headers: headersForAnn() };
   const first = await pay(new Request("http://app/orders", request));
   expect([first.headers.get("transfer-encoding"), await first.text()]).toEqual(["chunked", "paid"]);
   const again = await pay(new Request("http://app/orders", request));

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { byAnn } from "../app.ts";
+import { headersForAnn } from "../app.ts";
 
 // Helpers shared by the Express and Fastify tests.
 
@@ -13,16 +13,16 @@ export interface Options {
 export const optionsWith = (options: Options) => ({ store: memoryStore(), waitMs: 10_000, ...options });
 /** Mimics an error from the http-errors package. */
 export const httpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode, expose: true });
-export const otherError = (statusCode: number) => Object.assign(new Error("no"), { statusCode });
+export const nonHttpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode });
 
 /** Returns a function that sends the same request on every call and summarizes the response. */
-export function callerOf(url: string): (init?: RequestInit) => Promise<string> {
-  const headers = byAnn();
+export function createCaller(url: string): (init?: RequestInit) => Promise<string> {
+  const headers = headersForAnn();
   return async (init) => {
     const response = await fetch(url, { method: "POST", headers, body: "{}", ...init });
     expect(response.headers.get("access-control-allow-origin")).toBe("*");
     const isProblem = response.headers.get("content-type") === "application/problem+json";
-    const said = isProblem ? (await response.json()).code : await response.text();
-    return `${response.status} ${said}${response.headers.has("idempotent-replayed") ? " replayed" : ""}`;
+    const summary = isProblem ? (await response.json()).code : await response.text();
+    return `${response.status} ${summary}${response.headers.has("idempotent-replayed") ? " replayed" : ""}`;
   };
 }

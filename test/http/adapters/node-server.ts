@@ -7,17 +7,17 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 // The routes from examples/next, implemented in Express or Fastify.
 
 const { SHAPE, SHOP_URL, PORT } = process.env;
-const FOR_FORMS = { scope: () => "guests", waitMs: 30_000 };
+const FORM_OPTIONS = { scope: () => "guests", waitMs: 30_000 };
 
 async function order(body: unknown) {
-  const placed = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: JSON.stringify(body) });
-  const type = placed.headers.get("content-type") ?? "application/json";
-  return { status: placed.status, type, body: Readable.fromWeb(placed.body as never) };
+  const shopResponse = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: JSON.stringify(body) });
+  const type = shopResponse.headers.get("content-type") ?? "application/json";
+  return { status: shopResponse.status, type, body: Readable.fromWeb(shopResponse.body as never) };
 }
 
 async function checkOut(item: string): Promise<string> {
-  const placed = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: JSON.stringify({ item }) });
-  return `${SHOP_URL}/thanks/${await placed.text()}`;
+  const shopResponse = await fetch(`${SHOP_URL}/orders`, { method: "POST", body: JSON.stringify({ item }) });
+  return `${SHOP_URL}/thanks/${await shopResponse.text()}`;
 }
 
 function serveExpress(): void {
@@ -36,7 +36,7 @@ function serveExpress(): void {
     forExpress.idempotent(
       async (request, response) => response.redirect(303, await checkOut(request.body.item)),
       {
-        ...FOR_FORMS,
+        ...FORM_OPTIONS,
         key: (request) => request.body.key,
       },
     ),
@@ -62,7 +62,7 @@ async function serveFastify(): Promise<void> {
   app.post<{ Body: { key: string; item: string } }>(
     "/checkout",
     forFastify.idempotent(async (request, reply) => reply.redirect(await checkOut(request.body.item), 303), {
-      ...FOR_FORMS,
+      ...FORM_OPTIONS,
       key: (request) => request.body.key,
     }),
   );

@@ -9,7 +9,7 @@ import { startWorkerd } from "../../support/workerd.ts";
 
 type Env = Record<string, string>;
 
-const sourceOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+const sourcePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 /** @param example - The example that has the runtime installed. */
 async function startBundled(
@@ -19,27 +19,27 @@ async function startBundled(
 ): Promise<App> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-forms-"));
   const file = join(folder, "server.mjs");
-  await writeFile(file, await bundleApp(sourceOf("fetch-server.ts"), "node"));
+  await writeFile(file, await bundleApp(sourcePath("fetch-server.ts"), "node"));
   const { url, stop } = await startApp(example, command, [...args, file], env);
   return { url, stop: () => stop().then(() => rm(folder, { recursive: true })) };
 }
 
 async function startWorker(env: Env): Promise<App> {
-  const modules = new Map([["index.js", await bundleApp(sourceOf("fetch-apps.ts"))]]);
+  const modules = new Map([["index.js", await bundleApp(sourcePath("fetch-apps.ts"))]]);
   return startWorkerd({ name: "orders", modules, compatibility: await deployedCompatibility(), env });
 }
 
-const onNode = (env: Env) => startBundled("node-servers", [process.execPath], env);
-const withFramework = (env: Env) =>
-  startApp("node-servers", process.execPath, [sourceOf("node-server.ts")], env);
+const startOnNode = (env: Env) => startBundled("node-servers", [process.execPath], env);
+const startFrameworkServer = (env: Env) =>
+  startApp("node-servers", process.execPath, [sourcePath("node-server.ts")], env);
 
 /** Starts a real server for each variant of the idempotency wrapper. */
 export const SERVERS = {
-  "a fetch handler on Node": (env) => onNode({ ...env, SHAPE: "request" }),
-  "a handler of an event on Node": (env) => onNode({ ...env, SHAPE: "event" }),
-  "Hono on Node": (env) => onNode({ ...env, SHAPE: "hono" }),
-  Express: (env) => withFramework({ ...env, SHAPE: "Express" }),
-  Fastify: (env) => withFramework({ ...env, SHAPE: "Fastify" }),
+  "a fetch handler on Node": (env) => startOnNode({ ...env, SHAPE: "request" }),
+  "a handler of an event on Node": (env) => startOnNode({ ...env, SHAPE: "event" }),
+  "Hono on Node": (env) => startOnNode({ ...env, SHAPE: "hono" }),
+  Express: (env) => startFrameworkServer({ ...env, SHAPE: "Express" }),
+  Fastify: (env) => startFrameworkServer({ ...env, SHAPE: "Fastify" }),
   "a plain Worker": (env) => startWorker({ ...env, SHAPE: "request" }),
   "Hono in a Worker": (env) => startWorker({ ...env, SHAPE: "hono" }),
   Bun: (env) => startBundled("bun-server", ["bun"], { ...env, SHAPE: "request" }),

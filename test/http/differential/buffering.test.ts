@@ -8,7 +8,7 @@ import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
-import { PATIENCE } from "./client.ts";
+import { WAIT_OPTIONS } from "./client.ts";
 
 // The other files compare what arrives. This one compares when it arrives, and how much is buffered on the way.
 
@@ -107,7 +107,7 @@ describe.each(
     return { ...server, requests, end: mayEnd.open, proxy: () => fetch(server.url) };
   }
 
-  it("reaches the client before the origin has finished", PATIENCE, async () => {
+  it("reaches the client before the origin has finished", WAIT_OPTIONS, async () => {
     await using origin = await startOrigin();
     const reader = readerOf(await send(form, origin.proxy));
     const next = async () => new TextDecoder().decode((await reader.read()).value);
@@ -126,7 +126,7 @@ describe.each(
       expect((await send(form, origin.proxy, key)).headers.get("idempotent-replayed")).toBe("true");
     });
 
-    it("can be canceled before the origin has finished", PATIENCE, async () => {
+    it("can be canceled before the origin has finished", WAIT_OPTIONS, async () => {
       await using origin = await startOrigin();
       await expect((await send(form, origin.proxy)).body?.cancel()).resolves.toBeUndefined();
       origin.end();
@@ -141,7 +141,7 @@ describe.each(
       origin.end();
       expect(await first.text()).toBe("first,last");
       await expect
-        .poll(async () => (await send(form, origin.proxy, key)).text(), PATIENCE)
+        .poll(async () => (await send(form, origin.proxy, key)).text(), WAIT_OPTIONS)
         .toBe("first,last");
       expect(origin.requests).toHaveBeenCalledOnce();
     });

@@ -3,30 +3,30 @@ import { type IncomingMessage, type RequestListener, request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { type Serving, serve } from "../../support/serve.ts";
+import { type RunningServer, serve } from "../../support/serve.ts";
 import type { Plan } from "./plan.ts";
-import { Scene } from "./shared-state.ts";
+import { ScenarioState } from "./shared-state.ts";
 
 export const SECRET = "0123456789abcdef";
 
 /** The response a client received. The status is 0 if it was incomplete. */
-export interface Seen {
+export interface ReceivedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, unknown>>;
   readonly body: string;
 }
 
-export const BROKEN: Seen = { status: 0, headers: {}, body: "" };
+export const INCOMPLETE_RESPONSE: ReceivedResponse = { status: 0, headers: {}, body: "" };
 
-export const FRAMING = ["content-length", "transfer-encoding"];
-const STREAMS = ["written", "piped", "file"];
+export const FRAMING_HEADERS = ["content-length", "transfer-encoding"];
+const STREAMED_REPLIES = ["written", "piped", "file"];
 
 /** Time limit for anything that hangs. */
-export const PATIENCE = { timeout: 5000, interval: 5 };
+export const WAIT_OPTIONS = { timeout: 5000, interval: 5 };
 
-export function serveScenes(app: RequestListener): Promise<Serving> {
+export function serveScenarios(app: RequestListener): Promise<RunningServer> {
   return serve((incoming, response) => {
-    incoming.socket.once("close", Scene.of(incoming.headers["x-scene"]).closed.open);
+    incoming.socket.once("close", ScenarioState.of(incoming.headers["x-scene"]).closed.open);
     app(incoming, response);
   });
 }
@@ -35,61 +35,74 @@ export function serveScenes(app: RequestListener): Promise<Serving> {
 export async function send(
   url: string,
   { id }: { readonly id: string },
-  more: object = {},
-  leave?: Promise<void>,
-): Promise<Seen> {
+  extraHeaders: object = {},
+  disconnect?: Promise<void>,
+): Promise<ReceivedResponse> {
   const headers = {
     authorization: `Bearer ${SECRET}`,
     "accept-encoding": "gzip",
     "content-type": "application/json",
     "idempotency-key": id,
     "x-scene": id,
-    ...more,
+    ...extraHeaders,
   };
-  const signal = AbortSignal.timeout(PATIENCE.timeout);
+  const signal = AbortSignal.timeout(WAIT_OPTIONS.timeout);
   const outgoing = request(url, { method: "POST", headers, agent: false, signal }).end("{}");
-  void leave?.then(() => outgoing.destroy());
+  void disconnect?.then(() => outgoing.destroy());
   try {
     const [response] = (await once(
       outgoing.on("error", () => {}),
       "response",
     )) as [IncomingMessage];
     const bytes = await buffer(response);
-    const { date: _, ...others } = response.headers;
-    const isPacked = others["content-encoding"] === "gzip" && bytes.length > 0;
+    const { date: _, ...otherHeaders } = response.headers;
+    const isGzipped = otherHeaders["content-encoding"] === "gzip" && bytes.length > 0;
     return {
       status: response.statusCode ?? 0,
-      headers: others,
-      body: String(isPacked ? gunzipSync(bytes) : bytes),
+      headers: otherHeaders,
+      body: String(isGzipped ? gunzipSync(bytes) : bytes),
     };
   } catch (error) {
     if (signal.aborted) throw new Error("the request hangs.", { cause: error });
-    return BROKEN;
+    return INCOMPLETE_RESPONSE;
   }
 }
 
 /** A body that fails midway yields either a 500 or a closed connection, depending on how much was sent. */
-export function expectSame({ reply }: Plan, seen: Seen, expected: Seen): void {
-  if (reply === "broken off") expect([BROKEN.status, 500, expected.status]).toContain(seen.status);
-  else if (!STREAMS.includes(reply) || "content-length" in expected.headers) expect(seen).toEqual(expected);
+export function expectSameResponse(
+  { reply }: Plan,
+  actual: ReceivedResponse,
+  expected: ReceivedResponse,
+): void {
+  if (reply === "broken off")
+    expect([INCOMPLETE_RESPONSE.status, 500, expected.status]).toContain(actual.status);
+  else if (!STREAMED_REPLIES.includes(reply) || "content-length" in expected.headers)
+    expect(actual).toEqual(expected);
   // A server may compute Content-Length for a stream that's ready immediately.
-  else expect(without(FRAMING, seen)).toEqual(without(FRAMING, expected));
+  else expect(withoutHeaders(FRAMING_HEADERS, actual)).toEqual(withoutHeaders(FRAMING_HEADERS, expected));
 }
 
-export function without(names: readonly string[], { headers, ...seen }: Seen): Seen {
+export function withoutHeaders(
+  names: readonly string[],
+  { headers, ...rest }: ReceivedResponse,
+): ReceivedResponse {
   return {
-    ...seen,
+    ...rest,
     headers: Object.fromEntries(Object.entries(headers).filter(([name]) => !names.includes(name))),
   };
 }
 
 /** Sends a scenario's first request. Returns `undefined` if the client disconnected as planned. */
-export async function sendFirst(url: string, scene: Scene, more?: object): Promise<Seen | undefined> {
-  let hasLeft = false;
-  const leave = scene.timeToLeave.opened.then(() => {
-    hasLeft = true;
+export async function sendFirst(
+  url: string,
+  scenario: ScenarioState,
+  extraHeaders?: object,
+): Promise<ReceivedResponse | undefined> {
+  let hasDisconnected = false;
+  const disconnect = scenario.disconnectGate.opened.then(() => {
+    hasDisconnected = true;
   });
-  const seen = await send(url, scene, more, leave);
-  if (hasLeft) await scene.closed.opened;
-  return hasLeft ? undefined : seen;
+  const response = await send(url, scenario, extraHeaders, disconnect);
+  if (hasDisconnected) await scenario.closed.opened;
+  return hasDisconnected ? undefined : response;
 }

@@ -6,30 +6,31 @@ import { createGzip } from "node:zlib";
 import { type FastifyReply, type FastifyRequest, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
 import { errorStatusOf } from "./plan.ts";
-import { Scene } from "./shared-state.ts";
+import { ScenarioState } from "./shared-state.ts";
 
-const sceneOf = ({ headers }: FastifyRequest) => Scene.of(headers["x-scene"]);
+const scenarioOf = ({ headers }: FastifyRequest) => ScenarioState.of(headers["x-scene"]);
 
-function payloadOf(scene: Scene, reply: FastifyReply): unknown {
-  const { reply: kind, status, header } = scene.plan;
+function payloadOf(scenario: ScenarioState, reply: FastifyReply): unknown {
+  const { reply: kind, status, header } = scenario.plan;
   if (kind === "thrown") throw new Error("no");
-  if (kind === "HTTP error") throw httpError(errorStatusOf(scene.plan));
+  if (kind === "HTTP error") throw httpError(errorStatusOf(scenario.plan));
   reply.code(status);
   // Fastify sets a stream's headers where nothing catches Node's invalid header error.
-  const isStream = !["value", "bare", "empty"].includes(kind) || scene.plan.around === "rewriting";
+  const isStream = !["value", "bare", "empty"].includes(kind) || scenario.plan.around === "rewriting";
   reply.header(header[0], isStream ? encodeURI(header[1]) : header[1]);
-  if (kind === "value") return { text: scene.text };
-  if (kind === "bare") return scene.text;
+  if (kind === "value") return { text: scenario.text };
+  if (kind === "bare") return scenario.text;
   if (kind === "empty") return undefined;
-  if (kind === "file") return createReadStream(scene.file);
-  return kind === "written" ? ReadableStream.from(scene.parts()) : Readable.from(scene.parts());
+  if (kind === "file") return createReadStream(scenario.file);
+  return kind === "written" ? ReadableStream.from(scenario.parts()) : Readable.from(scenario.parts());
 }
 
 const handler: RouteHandlerMethod = (request, reply) => {
-  const scene = sceneOf(request);
-  const give = (payload: unknown) => (scene.plan.style === "async" ? payload : void reply.send(payload));
-  return scene.work(
-    () => give(payloadOf(scene, reply)),
+  const scenario = scenarioOf(request);
+  const sendPayload = (payload: unknown) =>
+    scenario.plan.style === "async" ? payload : void reply.send(payload);
+  return scenario.work(
+    () => sendPayload(payloadOf(scenario, reply)),
     (error) => reply.send(error),
   );
 };
@@ -38,14 +39,14 @@ export async function fastifyApp(
   wrap: (handler: RouteHandlerMethod) => RouteHandlerMethod,
 ): Promise<RequestListener> {
   const app = fastify();
-  const [once, twice] = [wrap(handler), wrap(wrap(handler))];
+  const [wrappedOnce, wrappedTwice] = [wrap(handler), wrap(wrap(handler))];
   app.addHook("preHandler", async (request, reply) => {
-    if (sceneOf(request).plan.around === "cors") reply.header("access-control-allow-origin", "*");
-    await sceneOf(request).reach("before the handler");
+    if (scenarioOf(request).plan.around === "cors") reply.header("access-control-allow-origin", "*");
+    await scenarioOf(request).reach("before the handler");
   });
   // Converts a string to a stream, like @fastify/compress.
   app.addHook("onSend", (request, reply, payload, done) => {
-    if (sceneOf(request).plan.around !== "rewriting" || typeof payload !== "string")
+    if (scenarioOf(request).plan.around !== "rewriting" || typeof payload !== "string")
       return done(null, payload);
     reply.header("content-encoding", "gzip").removeHeader("content-length");
     return done(
@@ -54,7 +55,11 @@ export async function fastifyApp(
     );
   });
   app.post("/", (request, reply) =>
-    (sceneOf(request).plan.around === "another wrapper" ? twice : once).call(app, request, reply),
+    (scenarioOf(request).plan.around === "another wrapper" ? wrappedTwice : wrappedOnce).call(
+      app,
+      request,
+      reply,
+    ),
   );
   await app.ready();
   return app.routing;

@@ -7,21 +7,21 @@ import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import {
-  BROKEN,
-  expectSame,
-  FRAMING,
-  PATIENCE,
-  type Seen,
+  expectSameResponse,
+  FRAMING_HEADERS,
+  INCOMPLETE_RESPONSE,
+  type ReceivedResponse,
   send,
   sendFirst,
-  serveScenes,
-  without,
+  serveScenarios,
+  WAIT_OPTIONS,
+  withoutHeaders,
 } from "./client.ts";
 import { expressApp } from "./express-app.ts";
 import { fastifyApp } from "./fastify-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { type Plan, plans, REFUSALS, TOO_LONG } from "./plan.ts";
-import { Scene } from "./shared-state.ts";
+import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./plan.ts";
+import { ScenarioState } from "./shared-state.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.
 
@@ -39,43 +39,51 @@ const FORMS: Record<string, () => readonly [plain: App, wrapped: App]> = {
 
 beforeAll(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
 
-const asReplayed = (seen: Seen) => without([...FRAMING, "set-cookie", "idempotent-replayed"], seen);
-const problemOf = ({ status, body }: Seen) => (status === 409 ? JSON.parse(body).code : undefined);
+const asReplayed = (seen: ReceivedResponse) =>
+  withoutHeaders([...FRAMING_HEADERS, "set-cookie", "idempotent-replayed"], seen);
+const problemOf = ({ status, body }: ReceivedResponse) =>
+  status === 409 ? JSON.parse(body).code : undefined;
 
 /** Whether the docs allow a retry to get `answer-not-kept`. */
-function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: Seen): boolean {
+function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: ReceivedResponse): boolean {
   // A fetch handler's wrapper can't see the 500 that the framework generates from an error.
   const isUnseen = form === "a fetch handler" && expected.body === "Internal Server Error";
   // With a callback-style handler, a 503 could come from a timeout.
   const mayBeTimeout = /Express|Fastify/.test(form) && style !== "async" && expected.status === 503;
-  return isUnseen || mayBeTimeout || expected === BROKEN || reply === "broken off" || bytes === TOO_LONG;
+  return (
+    isUnseen ||
+    mayBeTimeout ||
+    expected === INCOMPLETE_RESPONSE ||
+    reply === "broken off" ||
+    bytes === OVERSIZED_BYTES
+  );
 }
 
 it.each(Object.entries(FORMS))(
   "%s sends the same response with and without idempotency, and a retry gets it or answer-not-kept",
   async (form, create) => {
     const apps = create();
-    await using plain = await serveScenes(await apps[0]);
-    await using wrapped = await serveScenes(await apps[1]);
+    await using plain = await serveScenarios(await apps[0]);
+    await using wrapped = await serveScenarios(await apps[1]);
 
     const property = fc.asyncProperty(plans, async (plan) => {
-      const expected = await send(plain.url, new Scene({ ...plan, leaves: "never" }));
-      const scene = new Scene(plan);
+      const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
+      const scene = new ScenarioState(plan);
       const first = await sendFirst(wrapped.url, scene);
-      if (first) expectSame(plan, first, expected);
+      if (first) expectSameResponse(plan, first, expected);
 
       const again = await vi.waitFor(async () => {
         const seen = await send(wrapped.url, scene);
         expect(problemOf(seen)).not.toBe("in-progress");
         return seen;
-      }, PATIENCE);
+      }, WAIT_OPTIONS);
       if (problemOf(again) === "answer-not-kept" && mayBeLost(form, plan, expected))
         return void expect(scene.runs).toBe(1);
-      expectSame(plan, asReplayed(again), asReplayed(expected));
+      expectSameResponse(plan, asReplayed(again), asReplayed(expected));
       // A 429 or 503 may release the key even if its body fails midway.
-      if (plan.reply === "broken off" && REFUSALS.includes(plan.status)) return;
+      if (plan.reply === "broken off" && REJECTION_STATUSES.includes(plan.status)) return;
       // If the client disconnected before the handler started, the handler may not have run.
-      const isRefusal = REFUSALS.includes(expected.status);
+      const isRefusal = REJECTION_STATUSES.includes(expected.status);
       if (!isRefusal) expect(scene.runs).toBe(1);
       else if (plan.leaves !== "before the handler") expect(scene.runs).toBe(2);
     });

@@ -3,10 +3,19 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { type Locks, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { onRealEngine } from "../../support/fixture.ts";
-import { BROKEN, expectSame, FRAMING, PATIENCE, send, sendFirst, serveScenes, without } from "./client.ts";
+import {
+  expectSameResponse,
+  FRAMING_HEADERS,
+  INCOMPLETE_RESPONSE,
+  send,
+  sendFirst,
+  serveScenarios,
+  WAIT_OPTIONS,
+  withoutHeaders,
+} from "./client.ts";
 import { fetchApp, type Wrappers } from "./fetch-app.ts";
 import { plans } from "./plan.ts";
-import { Scene } from "./shared-state.ts";
+import { ScenarioState } from "./shared-state.ts";
 
 // Each generated handler must respond the same way with and without a lock.
 
@@ -39,19 +48,23 @@ onRealEngine("an HTTP handler wrapped in a lock", (f) => {
     "sends the same response with and without %s, and releases the lock",
     async (_, create) => {
       const { locks } = f.client();
-      await using plain = await serveScenes(fetchApp({}));
-      await using wrapped = await serveScenes(fetchApp(create(locks)));
+      await using plain = await serveScenarios(fetchApp({}));
+      await using wrapped = await serveScenarios(fetchApp(create(locks)));
 
       const property = fc.asyncProperty(plans, async (plan) => {
-        const expected = await send(plain.url, new Scene({ ...plan, leaves: "never" }));
-        const scene = new Scene(plan);
+        const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
+        const scene = new ScenarioState(plan);
         const isHeld = async () => (await locks.inspect(`scene:${scene.id}`)).held;
         const seen = await sendFirst(wrapped.url, scene);
-        if (!seen || seen === BROKEN) await expect.poll(isHeld, PATIENCE).toBe(false);
+        if (!seen || seen === INCOMPLETE_RESPONSE) await expect.poll(isHeld, WAIT_OPTIONS).toBe(false);
         else expect(await isHeld(), "the lock is held after a complete response").toBe(false);
         if (!seen) return;
         // The server computes a Content-Length only if the body ends right away, but the end waits for the release.
-        expectSame(plan, without(FRAMING, seen), without(FRAMING, expected));
+        expectSameResponse(
+          plan,
+          withoutHeaders(FRAMING_HEADERS, seen),
+          withoutHeaders(FRAMING_HEADERS, expected),
+        );
         expect(scene.runs).toBe(1);
       });
       await fc.assert(property, { numRuns: 150, endOnFailure: true });

@@ -18,10 +18,10 @@ const REPLIES = [
   ...(["thrown", "HTTP error", "broken off"] as const),
 ];
 
-export const REFUSALS = [429, 503];
+export const REJECTION_STATUSES = [429, 503];
 /** Exceeds the default `maxAnswerBytes`. */
-export const TOO_LONG = 70_000;
-export const LENGTHS = [2, 3000, 40_000, TOO_LONG];
+export const OVERSIZED_BYTES = 70_000;
+export const BODY_LENGTHS = [2, 3000, 40_000, OVERSIZED_BYTES];
 
 const HEADERS = [
   ["location", "/orders/1"],
@@ -31,7 +31,7 @@ const HEADERS = [
   ["x-empty", ""],
 ] as const;
 
-const REFUSED_HEADER = ["location", "/thanks?name=Łódź"] as const;
+const INVALID_HEADER = ["location", "/thanks?name=Łódź"] as const;
 
 /** Picks uniformly. List a value twice to make it more likely. */
 export const oneOf = <const T extends unknown[]>(...values: T) =>
@@ -41,9 +41,9 @@ export const plans: fc.Arbitrary<Plan> = fc
   .record({
     style: oneOf("async", "callback", "shared callback"),
     reply: oneOf(...REPLIES),
-    status: oneOf(200, 201, 204, 303, 402, 500, 700, ...REFUSALS),
-    header: oneOf(...HEADERS, ...HEADERS, REFUSED_HEADER),
-    bytes: oneOf(2, 3000, ...LENGTHS),
+    status: oneOf(200, 201, 204, 303, 402, 500, 700, ...REJECTION_STATUSES),
+    header: oneOf(...HEADERS, ...HEADERS, INVALID_HEADER),
+    bytes: oneOf(2, 3000, ...BODY_LENGTHS),
     around: oneOf("nothing", "cors", "rewriting", "another wrapper"),
     leaves: oneOf("never", "never", "before the handler", "during the work", "during the body"),
   })
@@ -54,7 +54,7 @@ export const plans: fc.Arbitrary<Plan> = fc
  * 204. After an invalid header, Fastify drops all headers, but a replay doesn't.
  */
 function hasReliableBaseline({ status, reply, header, around }: Plan): boolean {
-  if (header === REFUSED_HEADER) return status !== 204 && around !== "cors";
+  if (header === INVALID_HEADER) return status !== 204 && around !== "cors";
   return status !== 204 || reply !== "broken off";
 }
 

@@ -5,32 +5,32 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
 import { afterAll } from "vitest";
 import { gate } from "../../support/event-order.ts";
-import { LENGTHS, type Plan } from "./plan.ts";
+import { BODY_LENGTHS, type Plan } from "./plan.ts";
 
 const textOf = (bytes: number) => "ab".repeat(bytes / 2);
 
 const folder = mkdtempSync(join(tmpdir(), "holdfast-unwrapped-"));
-for (const bytes of LENGTHS) writeFileSync(join(folder, `${bytes}.txt`), textOf(bytes));
+for (const bytes of BODY_LENGTHS) writeFileSync(join(folder, `${bytes}.txt`), textOf(bytes));
 
-const waiting: (() => void)[] = [];
+const pendingCallbacks: (() => void)[] = [];
 const { port1: driver, port2: database } = new MessageChannel();
-driver.on("message", () => waiting.shift()?.());
+driver.on("message", () => pendingCallbacks.shift()?.());
 
 afterAll(() => {
   driver.close();
   rmSync(folder, { recursive: true });
 });
 
-const scenes = new Map<unknown, Scene>();
+const scenarios = new Map<unknown, ScenarioState>();
 
 /** State shared by the test and the handler during one run of a plan. Requests send its ID in `x-scene`. */
-export class Scene {
+export class ScenarioState {
   readonly id = crypto.randomUUID();
   readonly plan: Plan;
   readonly text: string;
   readonly file: string;
   /** Opens when the first client should disconnect. */
-  readonly timeToLeave = gate();
+  readonly disconnectGate = gate();
   /** Opens when the server sees one of this scenario's connections close. */
   readonly closed = gate();
   runs = 0;
@@ -39,33 +39,33 @@ export class Scene {
     this.plan = plan;
     this.text = textOf(plan.bytes);
     this.file = join(folder, `${plan.bytes}.txt`);
-    scenes.set(this.id, this);
+    scenarios.set(this.id, this);
   }
 
-  static of(id: unknown): Scene {
-    const scene = scenes.get(id);
-    if (!scene) throw new Error(`no scene has the id ${id}.`);
-    return scene;
+  static of(id: unknown): ScenarioState {
+    const scenario = scenarios.get(id);
+    if (!scenario) throw new Error(`no scene has the id ${id}.`);
+    return scenario;
   }
 
   /** If the plan disconnects the client at this point, waits for the disconnect. */
-  async reach(moment: Plan["leaves"]): Promise<void> {
-    if (this.plan.leaves === moment) {
-      this.timeToLeave.open();
+  async reach(checkpoint: Plan["leaves"]): Promise<void> {
+    if (this.plan.leaves === checkpoint) {
+      this.disconnectGate.open();
       await this.closed.opened;
     }
     await nextTurn();
   }
 
   /** Simulates the handler's work, then responds. Returns a promise only for the `async` style. */
-  work<T>(answer: () => T, onError: (error: unknown) => void): Promise<T> | undefined {
+  work<T>(respond: () => T, onError: (error: unknown) => void): Promise<T> | undefined {
     this.runs++;
-    const worked = this.reach("during the work");
-    if (this.plan.style === "async") return worked.then(answer);
-    const callback = () => void (async () => answer())().catch(onError);
-    void worked.then(() => {
+    const workDone = this.reach("during the work");
+    if (this.plan.style === "async") return workDone.then(respond);
+    const callback = () => void (async () => respond())().catch(onError);
+    void workDone.then(() => {
       if (this.plan.style === "callback") return callback();
-      waiting.push(callback);
+      pendingCallbacks.push(callback);
       database.postMessage("rows");
     });
     return undefined;

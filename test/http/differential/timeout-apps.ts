@@ -5,9 +5,9 @@ import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
 
 /** Describes a route that's still running when a timeout responds. */
-export interface Timeout {
+export interface TimeoutPlan {
   readonly place: "in front" | "in the handler" | "in a router" | "in a hidden router" | "after next()";
-  readonly way: "answers" | "passes on an error";
+  readonly action: "answers" | "passes on an error";
   readonly status: number;
   readonly style: "async" | "callback";
   /** `at once` finishes the work before the app's error handler or hook sends the timeout response. */
@@ -21,18 +21,18 @@ export interface SlowWork {
 }
 
 /** Inside the handler, a timeout response with Retry-After would release the key unless the handler has committed. */
-const headersAt = (place: Timeout["place"]) =>
+const timeoutHeaders = (place: TimeoutPlan["place"]) =>
   place === "in front" || place === "after next()" ? { "retry-after": "1" } : {};
 
 export function slowExpressApp(
-  { place, way, status, style }: Timeout,
+  { place, action: way, status, style }: TimeoutPlan,
   { onTimeUp, work }: SlowWork,
   wrap: (handler: RequestHandler) => RequestHandler,
 ): RequestListener {
   const setTimer: RequestHandler = (_request, response, next) =>
     onTimeUp(() =>
       way === "answers"
-        ? response.status(status).set(headersAt(place)).send("slow")
+        ? response.status(status).set(timeoutHeaders(place)).send("slow")
         : next(httpError(status)),
     );
   const timeout: RequestHandler = (request, response, next) => {
@@ -45,7 +45,7 @@ export function slowExpressApp(
     return style === "async" ? done : undefined;
   };
   const router = express.Router().use(timeout, route);
-  const steps = {
+  const handlersByPlace = {
     "in front": [timeout, wrap(route)],
     "in the handler": [wrap(route)],
     "in a router": [wrap(router)],
@@ -54,12 +54,12 @@ export function slowExpressApp(
   };
   const onError: ErrorRequestHandler = (error, _request, response, _next) =>
     nextTurn().then(() => response.status(error.statusCode).send(error.message));
-  return express().use(express.json(), ...steps[place], onError);
+  return express().use(express.json(), ...handlersByPlace[place], onError);
 }
 
 /** Fastify has no routers, so every `place` except "in front" means inside the handler. */
 export async function slowFastifyApp(
-  { place, way, status, style }: Timeout,
+  { place, action: way, status, style }: TimeoutPlan,
   { onTimeUp, work }: SlowWork,
   wrap: (handler: RouteHandlerMethod) => RouteHandlerMethod,
 ): Promise<RequestListener> {
@@ -68,7 +68,7 @@ export async function slowFastifyApp(
       way === "answers"
         ? reply
             .code(status)
-            .headers(headersAt(place === "in front" ? place : "in the handler"))
+            .headers(timeoutHeaders(place === "in front" ? place : "in the handler"))
             .send("slow")
         : reply.send(httpError(status)),
     );

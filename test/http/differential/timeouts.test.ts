@@ -8,9 +8,9 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
-import { BROKEN, PATIENCE, send } from "./client.ts";
+import { INCOMPLETE_RESPONSE, send, WAIT_OPTIONS } from "./client.ts";
 import { oneOf } from "./plan.ts";
-import { type SlowWork, slowExpressApp, slowFastifyApp, type Timeout } from "./timeout-apps.ts";
+import { type SlowWork, slowExpressApp, slowFastifyApp, type TimeoutPlan } from "./timeout-apps.ts";
 
 // Tests requests that end without the handler's response. The work must run once, and the key must not stay in
 // progress.
@@ -20,10 +20,10 @@ const same = <T>(handler: T) => handler;
 const inExpress = (handler: RequestHandler) => forExpress.idempotent(handler, options);
 const inFastify = (handler: RouteHandlerMethod) => forFastify.idempotent(handler, options);
 
-const timeouts: fc.Arbitrary<Timeout> = fc
+const timeouts: fc.Arbitrary<TimeoutPlan> = fc
   .record({
     place: oneOf("in front", "in the handler", "in a router", "in a hidden router", "after next()"),
-    way: oneOf("answers", "passes on an error"),
+    action: oneOf("answers", "passes on an error"),
     status: oneOf(408, 429, 500, 503, 504),
     style: oneOf("async", "callback"),
     workEnds: oneOf("at once", "after the response"),
@@ -36,11 +36,11 @@ const retry = (url: string, id: string) =>
     const seen = await send(url, { id });
     expect(seen.body).not.toContain("in-progress");
     return seen;
-  }, PATIENCE);
+  }, WAIT_OPTIONS);
 
 /** Sends a request that times out, then retries it during and after the work. */
 async function play(
-  { workEnds }: Timeout,
+  { workEnds }: TimeoutPlan,
   create: (slow: SlowWork) => RequestListener | Promise<RequestListener>,
 ) {
   const id = crypto.randomUUID();
@@ -109,7 +109,7 @@ it.each(DESTROYS)(
     for (const app of [viaExpress, viaFastify.routing]) {
       const id = crypto.randomUUID();
       await using server = await serve(app);
-      expect(await send(server.url, { id })).toBe(BROKEN);
+      expect(await send(server.url, { id })).toBe(INCOMPLETE_RESPONSE);
       expect((await retry(server.url, id)).body).toContain("answer-not-kept");
     }
     expect(destroy).toHaveBeenCalledTimes(2);
@@ -124,6 +124,6 @@ it("a retry gets the response that a callback sends after a server timeout destr
     }),
   );
   await using server = await serve(app);
-  expect(await send(server.url, { id })).toBe(BROKEN);
+  expect(await send(server.url, { id })).toBe(INCOMPLETE_RESPONSE);
   expect((await retry(server.url, id)).body).toBe("paid");
 });

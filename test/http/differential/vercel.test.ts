@@ -5,11 +5,19 @@ import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { distantHour } from "../../support/stall-tolerance.ts";
-import { BROKEN, expectSame, PATIENCE, SECRET, send, sendFirst, serveScenes } from "./client.ts";
+import {
+  expectSameResponse,
+  INCOMPLETE_RESPONSE,
+  SECRET,
+  send,
+  sendFirst,
+  serveScenarios,
+  WAIT_OPTIONS,
+} from "./client.ts";
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { plans, REFUSALS } from "./plan.ts";
-import { Scene } from "./shared-state.ts";
+import { plans, REJECTION_STATUSES } from "./plan.ts";
+import { ScenarioState } from "./shared-state.ts";
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 
@@ -36,26 +44,26 @@ it.each([
 ])(
   "%s sends the same response with and without withVercelCron, and isn't rerun after it succeeds",
   async (_, plainApp, wrappedApp) => {
-    await using plain = await serveScenes(plainApp);
-    await using wrapped = await serveScenes(wrappedApp);
+    await using plain = await serveScenarios(plainApp);
+    await using wrapped = await serveScenarios(wrappedApp);
     const cron = createCron({ store: options.store });
 
     const jobs = plans.filter(({ around }) => around !== "another wrapper");
     const property = fc.asyncProperty(jobs, async (plan) => {
-      const expected = await send(plain.url, new Scene({ ...plan, leaves: "never" }));
-      const scene = new Scene(plan);
+      const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
+      const scene = new ScenarioState(plan);
       const first = await sendFirst(wrapped.url, scene, SCHEDULE);
-      if (first) expectSame(plan, first, expected);
+      if (first) expectSameResponse(plan, first, expected);
 
       const ended = [{ state: expect.stringMatching(/succeeded|failed/) }];
-      await vi.waitFor(async () => expect(await cron.history(scene.id)).toMatchObject(ended), PATIENCE);
+      await vi.waitFor(async () => expect(await cron.history(scene.id)).toMatchObject(ended), WAIT_OPTIONS);
       // A stream may fail after the run is recorded.
-      if (expected === BROKEN || plan.reply === "broken off") return;
+      if (expected === INCOMPLETE_RESPONSE || plan.reply === "broken off") return;
       // If the client disconnects, `pipeline` throws and the handler fails, with or without the wrapper.
       if (plan.reply === "piped" && !first) return;
       await send(wrapped.url, scene, SCHEDULE);
       const isThrown = plan.reply === "thrown" || plan.reply === "HTTP error";
-      const isDone = expected.status < 500 && !REFUSALS.includes(expected.status);
+      const isDone = expected.status < 500 && !REJECTION_STATUSES.includes(expected.status);
       if (!(isThrown && isDone)) expect(scene.runs).toBe(isDone ? 1 : 2);
     });
     await fc.assert(property, { numRuns: 80, endOnFailure: true });

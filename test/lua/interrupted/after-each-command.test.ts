@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { Cast, connect, settled, TTL_MS } from "./clients.ts";
-import { SCENES, type Scene } from "./scenarios.ts";
+import { connect, LockClients, runUntilSettled, TTL_MS } from "./clients.ts";
+import { SCENARIOS, type Scenario } from "./scenarios.ts";
 
 /** The command limit per script, regardless of the number of waiters or holders. */
 const MOST_COMMANDS = 60;
 
 describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are %s)", (way) => {
-  it.each(Object.entries(SCENES))(
+  it.each(Object.entries(SCENARIOS))(
     "%s: the lock stays consistent wherever the script is interrupted",
     async (_, scene) => {
       const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
@@ -16,7 +16,7 @@ describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are
       let points = 0;
       for (const goesOn of [true, false])
         for (let after = 0, stopped = true; stopped; after++) {
-          const cast = new Cast(
+          const cast = new LockClients(
             simulation,
             scene.kind,
             `n${goesOn ? "" : "-dead"}-${after}`,
@@ -24,7 +24,7 @@ describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are
           );
           stopped = await play(simulation, cast, scene, after, goesOn);
           const where = `after ${after} commands, its client ${goesOn ? "goes on" : "is dead"}`;
-          wrongs.push(...cast.wrongs.map((wrong) => `${where}: ${wrong}`));
+          wrongs.push(...cast.violations.map((wrong) => `${where}: ${wrong}`));
           expect(after).toBeLessThanOrEqual(MOST_COMMANDS);
           points += Number(stopped);
         }
@@ -41,8 +41,8 @@ describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are
  */
 async function play(
   simulation: Simulation,
-  cast: Cast,
-  scene: Scene,
+  cast: LockClients,
+  scene: Scenario,
   after: number,
   goesOn: boolean,
 ): Promise<boolean> {
@@ -53,7 +53,7 @@ async function play(
     const key = `{${cast.name}}`;
     const stop = simulation.server.stopNext(
       after,
-      (command) => command.some((part) => part.includes(key)) && (scene.stops?.(command) ?? true),
+      (command) => command.some((part) => part.includes(key)) && (scene.isTargetCommand?.(command) ?? true),
     );
     const act = scene.act(cast, locks, lease as Lease).catch(() => {});
     while (stop.stopped === undefined) await cast.pause(1);
@@ -66,12 +66,12 @@ async function play(
     await cast.end();
     return stop.stopped;
   };
-  return settled(simulation, played());
+  return runUntilSettled(simulation, played());
 }
 
 /** Checks that exactly the full capacity is available once dead clients' leases expire. */
-async function expectWhole({ time, server }: Simulation, cast: Cast): Promise<void> {
-  const { kind, name, wrongs } = cast;
+async function expectWhole({ time, server }: Simulation, cast: LockClients): Promise<void> {
+  const { kind, name, violations: wrongs } = cast;
   const watcher = cast.other();
   const { lastFence } = await watcher.inspect(name);
   const startedMs = time.nowMs;
@@ -80,7 +80,7 @@ async function expectWhole({ time, server }: Simulation, cast: Cast): Promise<vo
   const waitedMs = time.nowMs - startedMs;
   if (waitedMs > 2 * TTL_MS) wrongs.push(`all of it could be had after ${Math.round(waitedMs)} ms only`);
   if (whole.fence <= lastFence) wrongs.push(`fence ${whole.fence} came after ${lastFence}`);
-  if (await kind.take(watcher, name, 1).tryAcquire()) wrongs.push("more can be had than there is");
+  if (await kind.getLock(watcher, name, 1).tryAcquire()) wrongs.push("more can be had than there is");
   const { used, waiting } = await watcher.inspect(name);
   if (used !== kind.capacity || waiting !== 0) wrongs.push(`it is shown as ${used} used, ${waiting} waiting`);
   for (const key of server.command("KEYS", `*{${name}}*`) as string[])

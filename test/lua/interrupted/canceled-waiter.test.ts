@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { Cast, MUTEX, settled } from "./clients.ts";
+import { LockClients, MUTEX, runUntilSettled } from "./clients.ts";
 
 const QUEUE = "holdfast:{n}:queue";
 /** Enough for a few round trips, and far less than a claim window. */
@@ -8,7 +8,7 @@ const PROMPT_MS = 500;
 
 it("P13 a canceled waiter doesn't delay other waiters if an interrupted script left its queue entry behind", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
-  const cast = new Cast(simulation, MUTEX, "n", true);
+  const cast = new LockClients(simulation, MUTEX, "n", true);
 
   async function play(): Promise<number> {
     await cast.acquire();
@@ -31,8 +31,8 @@ it("P13 a canceled waiter doesn't delay other waiters if an interrupted script l
     return simulation.time.nowMs - releasedAtMs;
   }
 
-  expect(await settled(simulation, play())).toBeLessThan(PROMPT_MS);
-  expect(cast.wrongs).toEqual([]);
+  expect(await runUntilSettled(simulation, play())).toBeLessThan(PROMPT_MS);
+  expect(cast.violations).toEqual([]);
 });
 
 /** The entries behind the first waiter, each followed by its ticket. */

@@ -14,30 +14,30 @@ export const TTL_MS = 5000;
 const WAIT_MS = 120_000;
 
 /** A common interface for all lock kinds. */
-export interface Kind {
+export interface LockAdapter {
   readonly capacity: number;
-  take(locks: Locks, name: string, weight: number): Pick<LockVerbs, "acquire" | "tryAcquire">;
+  getLock(locks: Locks, name: string, weight: number): Pick<LockVerbs, "acquire" | "tryAcquire">;
 }
 
-export const MUTEX: Kind = {
+export const MUTEX: LockAdapter = {
   capacity: 1,
-  take: (locks, name) => ({
+  getLock: (locks, name) => ({
     acquire: (options) => locks.acquire(name, options),
     tryAcquire: (options) => locks.tryAcquire(name, options),
   }),
 };
 
 /** The weight of a writer in a read/write lock. */
-export const WRITER = 1_000_000_000;
-export const READ_WRITE: Kind = {
-  capacity: WRITER,
-  take: (locks, name, weight) => locks.readWrite(name)[weight === WRITER ? "write" : "read"],
+export const WRITER_WEIGHT = 1_000_000_000;
+export const READ_WRITE: LockAdapter = {
+  capacity: WRITER_WEIGHT,
+  getLock: (locks, name, weight) => locks.readWrite(name)[weight === WRITER_WEIGHT ? "write" : "read"],
 };
 
-export function semaphore(permits: number): Kind {
+export function semaphore(permits: number): LockAdapter {
   return {
     capacity: permits,
-    take(locks, name, weight) {
+    getLock(locks, name, weight) {
       const { acquire, tryAcquire } = locks.semaphore(name, { permits });
       return {
         acquire: (options) => acquire({ ...options, weight }),
@@ -56,30 +56,30 @@ export function connect({ url, fetch, clock }: SimulatedClient, woken: boolean):
   return createLocks({ store: { run, ...(woken && subscribe && { subscribe }) }, clock });
 }
 
-/** Advances simulated time until `work` settles. */
-export async function settled<T>({ time }: Simulation, work: Promise<T>): Promise<T> {
-  let over = false;
-  const done = work.finally(() => {
-    over = true;
+/** Advances simulated time until `promise` settles. */
+export async function runUntilSettled<T>({ time }: Simulation, promise: Promise<T>): Promise<T> {
+  let isSettled = false;
+  const done = promise.finally(() => {
+    isSettled = true;
   });
   done.catch(() => {});
-  await time.runUntil(() => over);
-  if (!over) throw new Error("nothing happens any more");
+  await time.runUntil(() => isSettled);
+  if (!isSettled) throw new Error("nothing happens any more");
   return done;
 }
 
 /** Tracks a lock's clients and the errors they see while one of its scripts is stopped. */
-export class Cast {
-  readonly wrongs: string[] = [];
-  readonly kind: Kind;
+export class LockClients {
+  readonly violations: string[] = [];
+  readonly kind: LockAdapter;
   readonly name: string;
   readonly woken: boolean;
   readonly #simulation: Simulation;
-  readonly #held = new Map<Lease, number>();
-  readonly #waits: Promise<void>[] = [];
-  #clients = 0;
+  readonly #weightByLease = new Map<Lease, number>();
+  readonly #waiters: Promise<void>[] = [];
+  #clientCount = 0;
 
-  constructor(simulation: Simulation, kind: Kind, name: string, woken: boolean) {
+  constructor(simulation: Simulation, kind: LockAdapter, name: string, woken: boolean) {
     this.#simulation = simulation;
     this.kind = kind;
     this.name = name;
@@ -87,7 +87,7 @@ export class Cast {
   }
 
   client(): SimulatedClient {
-    return this.#simulation.addClient(`${this.name}-${++this.#clients}`);
+    return this.#simulation.addClient(`${this.name}-${++this.#clientCount}`);
   }
 
   /** Creates an independent client. */
@@ -96,57 +96,60 @@ export class Cast {
   }
 
   async acquire(weight = 1, options: AcquireOptions = {}, locks = this.other()): Promise<Lease> {
-    const wait = { ttlMs: TTL_MS, waitMs: WAIT_MS, renew: true, ...options };
-    const lease = await this.kind.take(locks, this.name, weight).acquire(wait);
-    this.holds(lease, weight);
+    const acquireOptions = { ttlMs: TTL_MS, waitMs: WAIT_MS, renew: true, ...options };
+    const lease = await this.kind.getLock(locks, this.name, weight).acquire(acquireOptions);
+    this.recordLease(lease, weight);
     return lease;
   }
 
   /** Acquires all free capacity and checks that it equals what the other holders left. */
   async fill(): Promise<void> {
-    const left = this.kind.capacity - [...this.#held.values()].reduce((sum, weight) => sum + weight, 0);
+    const freeCapacity =
+      this.kind.capacity - [...this.#weightByLease.values()].reduce((sum, weight) => sum + weight, 0);
     const locks = this.other();
-    const take = () => this.kind.take(locks, this.name, 1).tryAcquire({ ttlMs: TTL_MS });
-    let taken = 0;
-    for (let lease = await take(); lease; lease = await take()) {
-      taken++;
-      this.#held.set(lease, 1);
+    const tryAcquireOne = () => this.kind.getLock(locks, this.name, 1).tryAcquire({ ttlMs: TTL_MS });
+    let acquiredCount = 0;
+    for (let lease = await tryAcquireOne(); lease; lease = await tryAcquireOne()) {
+      acquiredCount++;
+      this.#weightByLease.set(lease, 1);
     }
-    if (taken !== left) this.wrongs.push(`${taken} could be had instead of ${left}`);
+    if (acquiredCount !== freeCapacity)
+      this.violations.push(`${acquiredCount} could be had instead of ${freeCapacity}`);
   }
 
   /** Joins the queue and releases the lock as soon as it's acquired. */
   queue(weight = 1): void {
-    const served = this.acquire(weight).then(
+    const waiterDone = this.acquire(weight).then(
       async (lease) => {
-        this.#held.delete(lease);
+        this.#weightByLease.delete(lease);
         await lease.release();
       },
-      (error: Error) => void this.wrongs.push(`a waiter was not served: ${error.message}`),
+      (error: Error) => void this.violations.push(`a waiter was not served: ${error.message}`),
     );
-    this.#waits.push(served);
+    this.#waiters.push(waiterDone);
   }
 
   /** Records a lease and checks that active leases don't exceed the capacity. */
-  holds(lease: Lease, weight: number): void {
-    this.#held.set(lease, weight);
+  recordLease(lease: Lease, weight: number): void {
+    this.#weightByLease.set(lease, weight);
     let used = 0;
-    for (const [held, its] of this.#held) if (held.remainingMs() > 0) used += its;
-    if (used > this.kind.capacity) this.wrongs.push(`${used} of ${this.kind.capacity} were held at once`);
+    for (const [heldLease, leaseWeight] of this.#weightByLease)
+      if (heldLease.remainingMs() > 0) used += leaseWeight;
+    if (used > this.kind.capacity) this.violations.push(`${used} of ${this.kind.capacity} were held at once`);
   }
 
   /** Stops counting this lease, or all leases if none is given. */
   forget(lease?: Lease): void {
-    if (lease) this.#held.delete(lease);
-    else this.#held.clear();
+    if (lease) this.#weightByLease.delete(lease);
+    else this.#weightByLease.clear();
   }
 
   /** Releases all leases and waits until every waiter is served. */
   async end(): Promise<void> {
-    const held = [...this.#held.keys()];
-    this.#held.clear();
-    await Promise.all(held.map((lease) => lease.release().catch(() => {})));
-    await Promise.all(this.#waits);
+    const leases = [...this.#weightByLease.keys()];
+    this.#weightByLease.clear();
+    await Promise.all(leases.map((lease) => lease.release().catch(() => {})));
+    await Promise.all(this.#waiters);
   }
 
   pause(ms: number): Promise<void> {

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { createGuard, restStore } from "../../../packages/sdk/core/index.ts";
-import { Cast, connect, MUTEX, settled } from "./clients.ts";
+import { connect, LockClients, MUTEX, runUntilSettled } from "./clients.ts";
 
 /** Repeats an operation, stopping its first script after 0, 1, 2, … commands, until the script completes. */
 async function atEveryPoint(
-  work: (simulation: Simulation, cast: Cast, stop: () => void) => Promise<void>,
+  work: (simulation: Simulation, cast: LockClients, stop: () => void) => Promise<void>,
 ): Promise<number> {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   for (let after = 0; ; after++) {
-    const cast = new Cast(simulation, MUTEX, `stopped-after-${after}-`, true);
+    const cast = new LockClients(simulation, MUTEX, `stopped-after-${after}-`, true);
     const planned: { readonly stopped: boolean | undefined }[] = [];
     const done = work(simulation, cast, () => {
       const fits = (command: readonly string[]) => command.some((part) => part.includes(cast.name));
       planned.push(simulation.server.stopNext(after, fits));
     });
-    await settled(simulation, done);
+    await runUntilSettled(simulation, done);
     for (const key of simulation.server.command("KEYS", `*${cast.name}*`) as string[])
       expect(simulation.server.command("PTTL", key), `${key} after ${after}`).not.toBe(-1);
     if (!planned.some(({ stopped }) => stopped)) return after;
@@ -63,7 +63,7 @@ describe("P13 no script runs more than 60 commands", () => {
     ["when forceRelease removes 300 holders", 0, 300],
   ])("%s", async (_, waiting, holding) => {
     const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
-    const cast = new Cast(simulation, MUTEX, "many", true);
+    const cast = new LockClients(simulation, MUTEX, "many", true);
     const work = async () => {
       const locks = connect(cast.client(), true);
       const lock = locks.readWrite("many");
@@ -85,6 +85,6 @@ describe("P13 no script runs more than 60 commands", () => {
       for (const lease of await Promise.all(readers)) expect(lease.remainingMs()).toBeGreaterThan(0);
       if (holding > 0) expect(await locks.inspect("many")).toMatchObject({ used: 0, held: false });
     };
-    await settled(simulation, work());
+    await runUntilSettled(simulation, work());
   });
 });

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { Cast, MUTEX, settled } from "./clients.ts";
+import { LockClients, MUTEX, runUntilSettled } from "./clients.ts";
 
 it("P13 the queue key still gets a TTL after a script is interrupted while skipping a waiter", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const { command } = simulation.server;
-  const cast = new Cast(simulation, MUTEX, "n", true);
+  const cast = new LockClients(simulation, MUTEX, "n", true);
   const queue = "holdfast:{n}:queue";
   async function join(signal?: AbortSignal): Promise<void> {
     cast.acquire(1, signal && { signal }).catch(() => {});
@@ -26,6 +26,6 @@ it("P13 the queue key still gets a TTL after a script is interrupted while skipp
     await join();
   }
 
-  await settled(simulation, play());
+  await runUntilSettled(simulation, play());
   expect(command("PTTL", queue)).toBeGreaterThan(0);
 });

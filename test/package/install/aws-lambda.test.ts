@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { example } from "../../platforms/site.ts";
+import { examplePath } from "../../platforms/site.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { serve } from "../../support/serve.ts";
 import { type Runtime, startRuntime } from "./lambda-runtime.ts";
@@ -32,7 +32,7 @@ beforeAll(async () => {
   const project = stack.use(await newProject({ REPORTS_URL: stack.use(backend).url }));
   await project.write({
     "package.json": { private: true },
-    "index.mjs": await bundleApp(example("aws-lambda/src/on-schedule.ts"), "node", "build"),
+    "index.mjs": await bundleApp(examplePath("aws-lambda/src/on-schedule.ts"), "node", "build"),
   });
   await project.run("npm", "install", "--prefer-offline", "--no-audit", BUILD, CLIENT);
   runtimes = [];

@@ -4,7 +4,7 @@ import type { Project } from "./projects.ts";
 export const BUNDLERS = ["esbuild@0.28.2", "next@16.4.6", "react@19", "react-dom@19", "vite@8.3.8"];
 
 /** Imports every browser entry point, and uses each so the bundler keeps it. */
-const PAGE = `
+const PAGE_SOURCE = `
 import { createLocks, HoldfastError, restStore } from "holdfast";
 import { createClient } from "holdfast/client";
 import { createCron } from "holdfast/cron";
@@ -13,7 +13,7 @@ import { createLockManager } from "holdfast/web-locks";
 globalThis.used = [createLocks, HoldfastError, restStore, createClient, createCron, createMutexes, createLockManager];
 `;
 
-const LOCK = `
+const LOCK_ROUTE_SOURCE = `
 import { createLocks, restStore } from "holdfast";
 const store = restStore({ url: process.env.UPSTASH_REDIS_REST_URL, token: process.env.UPSTASH_REDIS_REST_TOKEN });
 export const GET = () =>
@@ -23,7 +23,7 @@ export const GET = () =>
 export const BUNDLED_FILES: Readonly<Record<string, string | object>> = {
   // No `type` field, because Next with webpack can't load its own edge route files in an ESM package.
   "package.json": { private: true },
-  "page.js": PAGE,
+  "page.js": PAGE_SOURCE,
   "index.html": '<script type="module" src="./page.js"></script>',
   "next.config.mjs":
     "export default { outputFileTracingRoot: import.meta.dirname, turbopack: { root: import.meta.dirname } };",
@@ -40,23 +40,23 @@ export default function Page() {
   const [client] = useState(() => createClient({ url: "/locks", getToken: () => "t" }));
   return <LocksProvider client={client}><State /></LocksProvider>;
 }`,
-  "app/edge/route.js": `export const runtime = "edge";\n${LOCK}`,
-  "app/node/route.js": `export const dynamic = "force-dynamic";\n${LOCK}`,
+  "app/edge/route.js": `export const runtime = "edge";\n${LOCK_ROUTE_SOURCE}`,
+  "app/node/route.js": `export const dynamic = "force-dynamic";\n${LOCK_ROUTE_SOURCE}`,
 };
 
 /** Runs a program with the current Node, because npm's may be too old for the bundlers. */
-const withNode =
+const runWithNode =
   (program: string, ...args: string[]) =>
   (project: Project) =>
-    quietly(project, process.execPath, `node_modules/.bin/${program}`, ...args);
+    runWithoutWarnings(project, process.execPath, `node_modules/.bin/${program}`, ...args);
 
 const esbuild = (platform: string) => (project: Project) => {
-  const output = ["--format=esm", `--platform=${platform}`, "--outfile=out/page.js"];
-  return quietly(project, "node_modules/.bin/esbuild", "page.js", "--bundle", ...output);
+  const outputFlags = ["--format=esm", `--platform=${platform}`, "--outfile=out/page.js"];
+  return runWithoutWarnings(project, "node_modules/.bin/esbuild", "page.js", "--bundle", ...outputFlags);
 };
 
 /** Treats warnings as failures, because users would see them on every build. */
-async function quietly(project: Project, ...command: [string, ...string[]]): Promise<void> {
+async function runWithoutWarnings(project: Project, ...command: [string, ...string[]]): Promise<void> {
   const output = await project.run(...command);
   if (/\bwarn(ing)?\b/i.test(output)) throw new Error(`${command.join(" ")} warned:\n${output}`);
 }
@@ -65,7 +65,7 @@ async function quietly(project: Project, ...command: [string, ...string[]]): Pro
 export const bundlerCases: Readonly<Record<string, (project: Project) => Promise<void>>> = {
   "esbuild for browsers": esbuild("browser"),
   "esbuild for any platform": esbuild("neutral"),
-  vite: withNode("vite", "build", "--outDir", "out/vite"),
-  "Next with webpack": withNode("next", "build", "--webpack"),
-  "Next with Turbopack": withNode("next", "build"),
+  vite: runWithNode("vite", "build", "--outDir", "out/vite"),
+  "Next with webpack": runWithNode("next", "build", "--webpack"),
+  "Next with Turbopack": runWithNode("next", "build"),
 };

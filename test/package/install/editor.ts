@@ -12,7 +12,7 @@ export async function startEditor(project: string) {
     cwd: root,
     stdio: ["pipe", "pipe", "ignore"],
   });
-  const ended = once(server, "close");
+  const exited = once(server, "close");
   const connection = createMessageConnection(server.stdout, server.stdin);
   // The server requests settings and waits for a response.
   connection.onRequest(() => null);
@@ -45,7 +45,7 @@ export async function startEditor(project: string) {
     async [Symbol.asyncDispose]() {
       connection.dispose();
       server.stdin.end();
-      await ended;
+      await exited;
     },
   };
 }

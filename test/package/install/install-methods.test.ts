@@ -4,7 +4,7 @@ import { lockProgram, serveProgram, usePackage } from "./projects.ts";
 
 // Each installation method in docs/start/install.md.
 
-const { shelf, file, newProject } = usePackage();
+const { staging: shelf, file, newProject } = usePackage();
 const repository = () => `${shelf().folder}/repository`;
 beforeAll(async () => {
   // A repository with the current commit as its only branch.

@@ -1,7 +1,7 @@
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { installedPath } from "../../support/install-package.ts";
-import { DENO_FOLDER, filesOf, startBackend, startServer, together } from "./platform-pages.ts";
+import { DENO_FOLDER, filesOf, sendConcurrently, startBackend, startServer } from "./platform-pages.ts";
 import { compilerOptions, type Project, usePackage } from "./projects.ts";
 
 // Runs the Netlify page's examples verbatim on the servers that `netlify dev` uses. They take 150 MB, so only this test
@@ -161,7 +161,7 @@ it.each(["digest", "reminders"])(
   async (job) => {
     backend.failures = 1;
     expect(await (await call(job)).text()).toMatch(/status 500|returned 500/);
-    expect(Math.max(...(await together(() => call(job))))).toBeLessThan(300);
+    expect(Math.max(...(await sendConcurrently(() => call(job))))).toBeLessThan(300);
     expect(backend.written).toEqual([job]);
   },
 );
@@ -170,6 +170,6 @@ it("the answerOnce recipe returns the handler's 500, then handles concurrent red
   backend.failures = 1;
   const failed = await call("webhook", "event-1");
   expect([failed.status, await failed.text()]).toEqual([500, "the handler's own"]);
-  expect(await together(() => call("webhook", "event-1"))).toEqual([201, 201, 201, 201]);
+  expect(await sendConcurrently(() => call("webhook", "event-1"))).toEqual([201, 201, 201, 201]);
   expect(backend.written).toEqual(["event-1"]);
 });

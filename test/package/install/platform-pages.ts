@@ -32,7 +32,7 @@ export async function unpack(project: Project, file: string, commands = ""): Pro
 export async function startServer(project: Project, command: string, ...args: string[]) {
   // Use a separate process group, because the server may spawn Deno.
   const child = spawn(command, args, { cwd: project.folder, env: project.env, detached: true });
-  const ended = once(child, "exit");
+  const exited = once(child, "exit");
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => (output += data));
   const address = () => /http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0];
@@ -43,7 +43,7 @@ export async function startServer(project: Project, command: string, ...args: st
     output: () => output,
     async [Symbol.asyncDispose]() {
       if (child.pid && child.exitCode === null) process.kill(-child.pid, "SIGKILL");
-      await ended;
+      await exited;
     },
   };
 }
@@ -56,7 +56,7 @@ export async function startBackend() {
     /** The number of upcoming requests to fail. */
     failures: 0,
     /** Awaited before each request is accepted. */
-    beforeAnswer: async () => {},
+    beforeResponse: async () => {},
   };
   const server = await serve(async (request, response) => {
     const body = await text(request);
@@ -64,15 +64,15 @@ export async function startBackend() {
       state.failures--;
       return response.writeHead(500).end('{"message":"it has failed"}');
     }
-    await state.beforeAnswer();
+    await state.beforeResponse();
     state.written.push(body);
     return response.writeHead(201).end();
   });
-  const reset = () => void Object.assign(state, { written: [], failures: 0, beforeAnswer: async () => {} });
+  const reset = () => void Object.assign(state, { written: [], failures: 0, beforeResponse: async () => {} });
   return Object.assign(state, server, { reset });
 }
 
 /** Sends four concurrent requests and returns their statuses. */
-export function together(send: () => Promise<Response>): Promise<number[]> {
+export function sendConcurrently(send: () => Promise<Response>): Promise<number[]> {
   return Promise.all([1, 2, 3, 4].map(async () => (await send()).status));
 }

@@ -11,21 +11,21 @@ import { userEnvironment } from "../../support/install-package.ts";
 /** Typical user programs and their compiler options. */
 
 /**
- * Uses every entry point whose types depend on a library. `name` maps an entry point to its import path in the single
+ * Uses every entry point whose types depend on a library. `importPath` maps an entry point to its import path in the single
  * package or the scoped packages.
  */
-export const typedProgram = (name: (entry: string) => string): string => `
-import { createLocks, HoldfastError, type Lease, restStore } from "${name("core")}";
-import { createMutexes } from "${name("core/mutex")}";
-import { Redlock } from "${name("core/compat/redlock")}";
-import { Redlock as Redlock4 } from "${name("core/compat/redlock-4")}";
-import { createCron } from "${name("cron")}";
-import { createClient } from "${name("client")}";
-import { ioredisStore, nodeRedisStore } from "${name("redis")}";
-import { upstashStore } from "${name("upstash")}";
-import { createLockManager } from "${name("web-locks")}";
-import { lockService } from "${name("hono")}";
-import { lockRoute } from "${name("hono/middleware")}";
+export const typedProgram = (importPath: (entry: string) => string): string => `
+import { createLocks, HoldfastError, type Lease, restStore } from "${importPath("core")}";
+import { createMutexes } from "${importPath("core/mutex")}";
+import { Redlock } from "${importPath("core/compat/redlock")}";
+import { Redlock as Redlock4 } from "${importPath("core/compat/redlock-4")}";
+import { createCron } from "${importPath("cron")}";
+import { createClient } from "${importPath("client")}";
+import { ioredisStore, nodeRedisStore } from "${importPath("redis")}";
+import { upstashStore } from "${importPath("upstash")}";
+import { createLockManager } from "${importPath("web-locks")}";
+import { lockService } from "${importPath("hono")}";
+import { lockRoute } from "${importPath("hono/middleware")}";
 import { Redis } from "@upstash/redis";
 import { Hono } from "hono";
 import IORedis from "ioredis";
@@ -41,9 +41,9 @@ export const rest = [createMutexes, Redlock, Redlock4, createCron, createClient,
 locks.request(42);
 `;
 
-export const inOnePackage = (entry: string): string =>
+export const singlePackagePath = (entry: string): string =>
   `holdfast/${entry}`.replace(/^holdfast\/core(?=$|\/)/, "holdfast");
-export const inScopedPackages = (entry: string): string => `@holdfast/${entry}`;
+export const scopedPackagePath = (entry: string): string => `@holdfast/${entry}`;
 
 /** The alias of each TypeScript version, the package to install for it, and the modules to test. */
 export const COMPILERS = [
@@ -65,8 +65,8 @@ export const compilerOptions = (module: string): object => ({
   noEmit: true,
 });
 
-/** Acquires a lock. `load` is an import in the project's module system. */
-export const lockProgram = (load: string): string => `${load}
+/** Acquires a lock. `importStatement` is an import in the project's module system. */
+export const lockProgram = (importStatement: string): string => `${importStatement}
 const { UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token } = process.env;
 const locks = createLocks({ store: restStore({ url, token }) });
 locks.request("a", (lease) => console.log("fence", lease.fence));
@@ -137,7 +137,7 @@ test("acquires a lock", async () => {
 `;
 
 /** A client generated from the service's OpenAPI document, with the tool's default options. */
-export const describedClient = `
+export const openApiClientProgram = `
 import createClient from "openapi-fetch";
 import type { paths } from "./api.js";
 
@@ -159,7 +159,7 @@ export async function work(): Promise<string[]> {
 }
 `;
 
-const LIMIT_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 const execute = promisify(execFile);
 
 /** A user's project in a folder outside of this repository. */
@@ -194,7 +194,7 @@ export class Project implements AsyncDisposable {
 
   /** @returns the output. @throws Error with the output if the command fails. */
   async run(command: string, ...args: string[]): Promise<string> {
-    const options = { cwd: this.folder, env: this.env, timeout: LIMIT_MS, maxBuffer: 2 ** 26 };
+    const options = { cwd: this.folder, env: this.env, timeout: TIMEOUT_MS, maxBuffer: 2 ** 26 };
     try {
       const { stdout, stderr } = await execute(command, args, options);
       return `${stdout}${stderr}`;
@@ -204,8 +204,8 @@ export class Project implements AsyncDisposable {
         stderr = "",
         killed,
       } = error as { stdout?: string; stderr?: string; killed?: boolean };
-      const how = killed ? `did not end within ${LIMIT_MS / 1000} s` : "failed";
-      throw new Error(`${command} ${args.join(" ")} ${how}:\n${`${stdout}${stderr}`.trim().slice(-1500)}`);
+      const reason = killed ? `did not end within ${TIMEOUT_MS / 1000} s` : "failed";
+      throw new Error(`${command} ${args.join(" ")} ${reason}:\n${`${stdout}${stderr}`.trim().slice(-1500)}`);
     }
   }
 
@@ -221,22 +221,22 @@ export function usePackage() {
   const stack = new AsyncDisposableStack();
   let env: Readonly<Record<string, string>> = {};
   let gateway: Gateway;
-  let shelf: Project;
+  let staging: Project;
   beforeAll(async () => {
     gateway = await startGateway({ port: 0, tokens: "local-token" });
     stack.defer(() => gateway.close());
     env = { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: "local-token" };
-    shelf = stack.use(await Project.create(env));
+    staging = stack.use(await Project.create(env));
     // The package is built in advance, because every test file packs it and concurrent builds would conflict.
-    const pack = ["--silent", "--ignore-scripts", "--pack-destination", shelf.folder];
-    await shelf.run("npm", "pack", ...pack, process.cwd());
+    const packArgs = ["--silent", "--ignore-scripts", "--pack-destination", staging.folder];
+    await staging.run("npm", "pack", ...packArgs, process.cwd());
   });
   afterAll(() => stack.disposeAsync());
   return {
     /** A folder for installation sources. */
-    shelf: () => shelf,
+    staging: () => staging,
     /** The tarball's path. */
-    file: () => join(shelf.folder, `holdfast-${manifest.version}.tgz`),
+    file: () => join(staging.folder, `holdfast-${manifest.version}.tgz`),
     newProject: (settings: Readonly<Record<string, string>> = {}) => Project.create({ ...env, ...settings }),
     clearDatabase: () => gateway.command("FLUSHALL"),
   };

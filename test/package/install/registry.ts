@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 
-const CONFIG = (folder: string) => `
+const registryConfig = (folder: string) => `
 storage: ${folder}/storage
 auth: { htpasswd: { file: ${folder}/users } }
 uplinks: { npm: { url: "${process.env.npm_config_registry ?? "https://registry.npmjs.org/"}" } }
@@ -19,42 +19,43 @@ log: { type: stdout, level: error }
 export async function startRegistry() {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-registry-"));
   const config = join(folder, "config.yaml");
-  await writeFile(config, CONFIG(folder));
+  await writeFile(config, registryConfig(folder));
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/`;
   // Use a separate process group, because npx runs the registry as a child.
   const args = ["--yes", "verdaccio@6.10.4", "--config", config, "--listen", `127.0.0.1:${port}`];
   const child = spawn("npx", args, { stdio: ["ignore", "ignore", "inherit"], detached: true });
-  const ended = once(child, "exit");
-  const answer = await register(url, ended);
-  const { token } = (await answer.json()) as { token: string };
+  const exited = once(child, "exit");
+  const response = await registerUser(url, exited);
+  const { token } = (await response.json()) as { token: string };
   return {
     url,
     /** npm settings with publish permission. */
     npmrc: `registry=${url}\n//127.0.0.1:${port}/:_authToken=${token}\n`,
     async [Symbol.asyncDispose]() {
       if (child.pid) process.kill(-child.pid);
-      await ended;
+      await exited;
       await rm(folder, { recursive: true, force: true });
     },
   };
 }
 
 /** Creates a user once the registry responds. */
-async function register(url: string, ended: Promise<unknown>): Promise<Response> {
+async function registerUser(url: string, exited: Promise<unknown>): Promise<Response> {
   const user = { name: "publisher", password: "not-a-secret" };
-  let hasEnded = false;
-  void ended.then(() => {
-    hasEnded = true;
+  let hasExited = false;
+  void exited.then(() => {
+    hasExited = true;
   });
   for (const deadline = Date.now() + 120_000; ; ) {
-    const answer = await fetch(`${url}-/user/org.couchdb.user:publisher`, {
+    const response = await fetch(`${url}-/user/org.couchdb.user:publisher`, {
       method: "PUT",
       headers: { "content-type": "application/json" },
       body: JSON.stringify(user),
     }).catch(() => undefined);
-    if (answer?.ok) return answer;
-    if (hasEnded || Date.now() > deadline) throw new Error(`the registry did not start (${answer?.status})`);
+    if (response?.ok) return response;
+    if (hasExited || Date.now() > deadline)
+      throw new Error(`the registry did not start (${response?.status})`);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
 }

@@ -3,7 +3,14 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { DENO_FOLDER, filesOf, startBackend, startServer, together, unpack } from "./platform-pages.ts";
+import {
+  DENO_FOLDER,
+  filesOf,
+  sendConcurrently,
+  startBackend,
+  startServer,
+  unpack,
+} from "./platform-pages.ts";
 import { type Project, usePackage } from "./projects.ts";
 
 // Runs the Supabase page's examples verbatim in Deno, because Supabase's own runtime needs Docker.
@@ -72,7 +79,7 @@ it("the Supabase webhook reprocesses an event after a failed query, and writes i
   const deliver = () => fetch(webhook.url, { method: "POST", body: '{"id":"event-1"}' });
   backend.failures = 1;
   expect((await deliver()).status).toBe(500);
-  expect(await together(deliver)).toEqual([200, 200, 200, 200]);
+  expect(await sendConcurrently(deliver)).toEqual([200, 200, 200, 200]);
   expect(backend.written).toEqual(['{"event":"event-1"}']);
 });
 
@@ -82,7 +89,7 @@ it("the Supabase cron job requires the secret, runs again after a 500, and succe
   expect((await fetch(digest.url, { method: "POST" })).status).toBe(401);
   backend.failures = 1;
   expect((await fire()).status).toBe(500);
-  expect(await together(fire)).toContain(201);
+  expect(await sendConcurrently(fire)).toContain(201);
   expect(backend.written).toEqual(["digest"]);
 });
 
@@ -90,7 +97,7 @@ it("the Supabase cron job uses waitUntil to record its success after the caller 
   await using digest = await start("digest");
   const pending = () => Number([...digest.output().matchAll(/^pending (\d+)$/gm)].at(-1)?.[1]);
   const [caller, work] = [new AbortController(), Promise.withResolvers<void>()];
-  backend.beforeAnswer = () => {
+  backend.beforeResponse = () => {
     caller.abort();
     return work.promise;
   };

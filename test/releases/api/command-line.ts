@@ -29,8 +29,8 @@ export async function buildProgram(commit: string, program: keyof typeof PROGRAM
         name: "released",
         // Stub out libraries that only the release used. Printing help doesn't need them.
         async resolveId(id, importer) {
-          const found = entries[id] ?? (await this.resolve(id, importer));
-          return found ?? (id === "@redis/client" ? this.resolve("redis", importer) : "\0retired");
+          const resolved = entries[id] ?? (await this.resolve(id, importer));
+          return resolved ?? (id === "@redis/client" ? this.resolve("redis", importer) : "\0retired");
         },
         load: (id) => (id === "\0retired" ? "export default {};" : null),
       },
@@ -42,14 +42,14 @@ export async function buildProgram(commit: string, program: keyof typeof PROGRAM
 
 /** Lists every command and option in a CLI's help: `lock`, `lock --ttl`, `lock -n`. */
 export async function callsInHelp(file: string, command: readonly string[] = []): Promise<string[]> {
-  const help = await output(file, [...command, "--help"]);
+  const help = await runCli(file, [...command, "--help"]);
   const flags = [...help.matchAll(/^ {2}(?:(-\w), )?(--[\w-]+)/gm)].flatMap(([, short, long]) => [
     short,
     long,
   ]);
   const calls = flags.flatMap((flag) => (flag ? [[...command, flag].join(" ")] : []));
-  const [, listed = ""] = /^Commands:\n([\s\S]*?)(?:\n\n|$(?![\s\S]))/m.exec(help) ?? [];
-  for (const [, name = ""] of listed.matchAll(/^ {2}([\w-]+)/gm))
+  const [, commandList = ""] = /^Commands:\n([\s\S]*?)(?:\n\n|$(?![\s\S]))/m.exec(help) ?? [];
+  for (const [, name = ""] of commandList.matchAll(/^ {2}([\w-]+)/gm))
     if (name !== "help")
       calls.push([...command, name].join(" "), ...(await callsInHelp(file, [...command, name])));
   return calls;
@@ -57,11 +57,11 @@ export async function callsInHelp(file: string, command: readonly string[] = [])
 
 /** Whether a CLI still accepts a call missing from its help. An invalid option prevents it from running. */
 export async function accepts(file: string, call: string): Promise<boolean> {
-  const complaint = await output(file, [...call.split(" "), "1", "--no-such-option"]);
-  return !/unknown (command|option '(?!--no-such-option))/.test(complaint);
+  const errorOutput = await runCli(file, [...call.split(" "), "1", "--no-such-option"]);
+  return !/unknown (command|option '(?!--no-such-option))/.test(errorOutput);
 }
 
-async function output(file: string, args: readonly string[]): Promise<string> {
+async function runCli(file: string, args: readonly string[]): Promise<string> {
   const { stdout, stderr } = await promisify(execFile)(process.execPath, [file, ...args], {
     env: userEnvironment(),
     timeout: 30_000,

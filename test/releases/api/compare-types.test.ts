@@ -17,7 +17,7 @@ function breaksOf(before: string, now: string): string[] {
   const checker = ts.createProgram(["a.ts"], options, host).getTypeChecker();
   const { declarations } = (source.statements[0] as ts.VariableStatement).declarationList;
   const [was, is] = declarations.map((node) => checker.getTypeAtLocation(node)) as [ts.Type, ts.Type];
-  return new TypeComparison(checker, { madeByPackage: [], opaque: [] }).compare(was, is, "reads", "f");
+  return new TypeComparison(checker, { createdByPackage: [], opaque: [] }).compare(was, is, "reads", "f");
 }
 
 describe("TypeComparison with breaking changes", () => {

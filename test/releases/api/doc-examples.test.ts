@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { blocksOf } from "../../docs/markdown.ts";
-import { fileOf, useReader } from "../../docs/snippet-runner.ts";
+import { snippetFileName, useSnippetRunner } from "../../docs/snippet-runner.ts";
 import { RELEASES, releaseSources } from "../../support/build-releases.ts";
 import { installedPath } from "../../support/install-package.ts";
-import { REWORDED } from "./known-changes.ts";
+import { REWORDED_MESSAGES } from "./known-changes.ts";
 import { upgradedProject } from "./upgraded-project.ts";
 
 // Users copied examples from each release's docs, so these must compile and run unchanged against the packed package.
@@ -55,7 +55,7 @@ function changedPagesOfReleases() {
   })).filter(({ pages }) => pages.length > 0);
 }
 
-const reader = useReader();
+const reader = useSnippetRunner();
 const releases = changedPagesOfReleases();
 let project: Awaited<ReturnType<typeof upgradedProject>>;
 
@@ -67,7 +67,7 @@ beforeAll(async () => {
   // Some pages run scripts from a clone.
   await symlink(join(ROOT, "scripts"), join(project.folder, "scripts"));
   for (const { snippets } of releases.flatMap(({ pages }) => pages))
-    for (const snippet of snippets) await write(fileOf(snippet), reader.textOf(snippet));
+    for (const snippet of snippets) await write(snippetFileName(snippet), reader.textOf(snippet));
 });
 afterAll(() => project[Symbol.asyncDispose]());
 
@@ -87,7 +87,9 @@ describe.each(releases)("release $commit", ({ pages }) => {
     });
 
     it.each(snippets)("the example at line $line still runs against the current package", async (snippet) => {
-      expect(await reader.run(snippet, project.folder)).toContain(REWORDED[snippet.note] ?? snippet.note);
+      expect(await reader.run(snippet, project.folder)).toContain(
+        REWORDED_MESSAGES[snippet.note] ?? snippet.note,
+      );
     });
   });
 });

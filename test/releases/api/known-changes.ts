@@ -1,7 +1,7 @@
 import type { Exceptions } from "./compare-types.ts";
 
 export const EXCEPTIONS: Exceptions = {
-  madeByPackage: [
+  createdByPackage: [
     ...["Locks", "Mutexes", "Lease", "Client", "Cron", "Leadership", "Redlock"],
     ...["Once", "IdempotentRun"],
     ...["Gateway", "History", "RedisServer"],
@@ -24,11 +24,11 @@ const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] 
 ];
 
 /** Maps messages that a release's docs expect to their current wording. */
-export const REWORDED: Readonly<Record<string, string>> = {
+export const REWORDED_MESSAGES: Readonly<Record<string, string>> = {
   "skipped: it has succeeded at": "skipped: it succeeded at",
   "Nothing is remembered": "Nothing is stored",
 };
 
 export function isUnexplained(difference: string): boolean {
-  return !KNOWN_CHANGES.some(([known]) => known.test(difference));
+  return !KNOWN_CHANGES.some(([pattern]) => pattern.test(difference));
 }

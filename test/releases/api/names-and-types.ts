@@ -9,7 +9,7 @@ import { EXCEPTIONS } from "./known-changes.ts";
 /**
  * User code writes these types and reads all others. Types are also compared wherever functions take or return them.
  */
-const WRITTEN = /(Options|Config|Endpoint|Source)$/;
+const INPUT_TYPE_PATTERN = /(Options|Config|Endpoint|Source)$/;
 
 /** Compares a release's exports with those in the upgraded project. */
 export async function compareImports(commit: string, project: string) {
@@ -23,23 +23,28 @@ export async function compareImports(commit: string, project: string) {
   const changed: string[] = [];
   let compared = 0;
 
-  const loaded = valuesAtRunTime(paths, project);
+  const runtimeExports = readRuntimeExports(paths, project);
   for (const [path, source] of Object.entries(entries)) {
-    const today = exportsOf(installedFile(path));
+    const currentExports = exportsOf(installedFile(path));
     for (const [name, before] of exportsOf(source)) {
       compared++;
-      const now = today.get(name);
+      const after = currentExports.get(name);
       const isValue = (before.flags & ts.SymbolFlags.Value) !== 0 && !isTypeOnly(source, name);
-      if (!now || (isValue && !loaded[path]?.includes(name))) missing.push(`${name} from ${path}`);
+      if (!after || (isValue && !runtimeExports[path]?.includes(name))) missing.push(`${name} from ${path}`);
       // Schema types come from their library, so the routes they describe are compared instead.
-      if (!now || path.endsWith("/protocol")) continue;
+      if (!after || path.endsWith("/protocol")) continue;
       if (isValue)
         changed.push(
-          ...types.compare(checker.getTypeOfSymbol(before), checker.getTypeOfSymbol(now), "reads", name),
+          ...types.compare(checker.getTypeOfSymbol(before), checker.getTypeOfSymbol(after), "reads", name),
         );
       if (before.flags & ts.SymbolFlags.Type) {
-        const [was, is] = [checker.getDeclaredTypeOfSymbol(before), checker.getDeclaredTypeOfSymbol(now)];
-        changed.push(...types.compare(was, is, WRITTEN.test(name) ? "writes" : "reads", name));
+        const [oldType, newType] = [
+          checker.getDeclaredTypeOfSymbol(before),
+          checker.getDeclaredTypeOfSymbol(after),
+        ];
+        changed.push(
+          ...types.compare(oldType, newType, INPUT_TYPE_PATTERN.test(name) ? "writes" : "reads", name),
+        );
       }
     }
   }
@@ -78,15 +83,20 @@ function compile(program: string, entries: Readonly<Record<string, string>>) {
     exportsOf(file: string, followAliases = true): Map<string, ts.Symbol> {
       const source = compiled.getSourceFile(file);
       const module = source && checker.getSymbolAtLocation(source);
-      const target = (symbol: ts.Symbol) =>
+      const resolveAlias = (symbol: ts.Symbol) =>
         followAliases && symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
-      return new Map((module ? checker.getExportsOfModule(module) : []).map((it) => [it.name, target(it)]));
+      return new Map(
+        (module ? checker.getExportsOfModule(module) : []).map((exported) => [
+          exported.name,
+          resolveAlias(exported),
+        ]),
+      );
     },
   };
 }
 
 /** The names Node actually imports from each path. */
-function valuesAtRunTime(paths: readonly string[], project: string): Record<string, string[]> {
+function readRuntimeExports(paths: readonly string[], project: string): Record<string, string[]> {
   const code = `
     const names = {};
     for (const path of ${JSON.stringify(paths)}) names[path] = Object.keys(await import(path));

@@ -7,7 +7,7 @@ import { RELEASES, releaseFolder, releaseSources } from "../../support/build-rel
 import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./command-line.ts";
 import { isUnexplained } from "./known-changes.ts";
 import { compareImports } from "./names-and-types.ts";
-import { factsOf, requiredOf } from "./routes.ts";
+import { listApiFacts, listRequiredFields } from "./routes.ts";
 import { upgradedProject } from "./upgraded-project.ts";
 
 // Checks that the packed package still offers everything in each release's Git commit.
@@ -83,10 +83,10 @@ describe.each(RELEASES)("backward compatibility with release %s", { timeout: 180
   it("the service still has every route and field, and existing routes require no new fields", async () => {
     const before = await openApiOf(join(await releaseFolder(commit), "hono.js"));
     const today = await openApiOf(installed("hono.js"));
-    expect(factsOf(before)).toContain("POST /v1/locks/{name}/acquire request.ttlMs");
-    expect(without(factsOf(before), factsOf(today)).filter(isUnexplained)).toEqual([]);
-    const isOldRoute = (field: string) => factsOf(before).has(field.replace(/ \S+$/, ""));
-    expect(without(requiredOf(today), requiredOf(before)).filter(isOldRoute)).toEqual([]);
+    expect(listApiFacts(before)).toContain("POST /v1/locks/{name}/acquire request.ttlMs");
+    expect(without(listApiFacts(before), listApiFacts(today)).filter(isUnexplained)).toEqual([]);
+    const isOldRoute = (field: string) => listApiFacts(before).has(field.replace(/ \S+$/, ""));
+    expect(without(listRequiredFields(today), listRequiredFields(before)).filter(isOldRoute)).toEqual([]);
   });
 
   it("every documented service and CLI environment variable still appears in the code", () => {

@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { allJobs, BEGIN, cronClient } from "../../cron/client.ts";
+import { allJobs, cronClient, isBeginRequest } from "../../cron/client.ts";
 import { gate } from "../../support/event-order.ts";
 import {
   isRefusal,
@@ -104,7 +104,7 @@ whereVersionsMeet("a job recorded by another Holdfast version", (f, { first, sec
       const onMissed = vi.fn();
       const work: Promise<unknown>[] = [];
       const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-      network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: BEGIN });
+      network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isBeginRequest });
       await expect(cron.run({ ...options, occurrence: hour(2), ttlMs: 1000 }, () => {})).rejects.toThrow();
       await Promise.all(work);
       network.clear();

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createRandom } from "../../../packages/dev/testing/random.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { eventually, untilWaiting } from "../../core/waiting/queue.ts";
-import { CAPACITY, contend, type Way } from "../../support/contention.ts";
+import { type AcquireStrategy, CAPACITY, contend } from "../../support/contention.ts";
 import { locksOf, storeOf, whereVersionsContend, whereVersionsMeet } from "../../support/mixed-versions.ts";
 
 whereVersionsMeet("a mutex shared between two Holdfast versions", (f, { first, second, opens }) => {
@@ -108,20 +108,20 @@ whereVersionsMeet("a mutex shared between two Holdfast versions", (f, { first, s
 whereVersionsContend("a released version and the current version competing for a lock", (f, versions) => {
   // On a busy machine, a client may claim its grant late.
   const WAIT = { waitMs: 30_000, ttlMs: 60_000, claimMs: 30_000 };
-  const mutex: readonly Way[] = [
-    { weight: CAPACITY, take: (locks, name) => locks.acquire(name, WAIT) },
-    { weight: CAPACITY, take: (locks, name) => locks.acquire(name, { ...WAIT, fair: false }) },
-    { weight: CAPACITY, take: (locks, name) => locks.tryAcquire(name) },
-    { weight: CAPACITY, take: (locks, name) => locks.acquireAll([name, `${name}:2`], WAIT) },
+  const mutex: readonly AcquireStrategy[] = [
+    { weight: CAPACITY, acquire: (locks, name) => locks.acquire(name, WAIT) },
+    { weight: CAPACITY, acquire: (locks, name) => locks.acquire(name, { ...WAIT, fair: false }) },
+    { weight: CAPACITY, acquire: (locks, name) => locks.tryAcquire(name) },
+    { weight: CAPACITY, acquire: (locks, name) => locks.acquireAll([name, `${name}:2`], WAIT) },
   ];
-  const readWrite: readonly Way[] = [
-    { weight: 1, take: (locks, name) => locks.readWrite(name).read.acquire(WAIT) },
-    { weight: CAPACITY, take: (locks, name) => locks.readWrite(name).write.acquire(WAIT) },
-    { weight: 1, take: (locks, name) => locks.readWrite(name).read.tryAcquire() },
+  const readWrite: readonly AcquireStrategy[] = [
+    { weight: 1, acquire: (locks, name) => locks.readWrite(name).read.acquire(WAIT) },
+    { weight: CAPACITY, acquire: (locks, name) => locks.readWrite(name).write.acquire(WAIT) },
+    { weight: 1, acquire: (locks, name) => locks.readWrite(name).read.tryAcquire() },
   ];
-  const semaphore: readonly Way[] = [1, 2, 4].map((weight) => ({
+  const semaphore: readonly AcquireStrategy[] = [1, 2, 4].map((weight) => ({
     weight,
-    take: (locks, name) => locks.semaphore(name, { permits: CAPACITY }).acquire({ ...WAIT, weight }),
+    acquire: (locks, name) => locks.semaphore(name, { permits: CAPACITY }).acquire({ ...WAIT, weight }),
   }));
 
   it.each([
@@ -138,7 +138,7 @@ whereVersionsContend("a released version and the current version competing for a
       const [, current] = await contend({
         versions,
         name: f.name(),
-        ways,
+        strategies: ways,
         locksOf: (version) => locksOf(version, f),
       });
       expect(current).toBeGreaterThan(3);

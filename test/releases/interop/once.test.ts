@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { slowly } from "../../once/clients.ts";
+import { delayed } from "../../once/clients.ts";
 import { gate } from "../../support/event-order.ts";
 import { storeOf, whereVersionsContend } from "../../support/mixed-versions.ts";
 
@@ -82,7 +82,7 @@ whereVersionsContend(
     it("shareFailure rethrows the released version's error without the code of an earlier failure", async () => {
       const [{ released, current }, key, began] = [connect(), f.name(), gate()];
       await current(key, () => Promise.reject({ code: "earlier" })).catch(() => {});
-      const fail = slowly(() => Promise.reject(new TypeError("down")));
+      const fail = delayed(() => Promise.reject(new TypeError("down")));
       const failing = released(key, () => {
         began.open();
         return fail();

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages/sdk/core/index.ts";
-import { onNodes, type QuorumFixture } from "../../core/quorum/support/nodes.ts";
+import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/nodes.ts";
 import { CAPACITY, contend } from "../../support/contention.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
@@ -22,7 +22,7 @@ function clientOf(
   return { store, locks: version.core.createLocks({ store, namespace }) };
 }
 
-onNodes("a quorum shared between two Holdfast versions", 3, (f) => {
+describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
   describe.each(meetings)("%s", (order, { first, second, opens }) => {
     const namespace = order.replaceAll(/\W+/g, "-");
 
@@ -81,7 +81,7 @@ onNodes("a quorum shared between two Holdfast versions", 3, (f) => {
       const [, leases] = await contend({
         versions: [release, current],
         name: f.name(),
-        ways: [{ weight: CAPACITY, take: (locks, name) => locks.acquire(name, { waitMs: 30_000 }) }],
+        strategies: [{ weight: CAPACITY, acquire: (locks, name) => locks.acquire(name, { waitMs: 30_000 }) }],
         locksOf: (version) => clientOf(version, f, namespace).locks,
       });
       expect(leases).toBe(15);

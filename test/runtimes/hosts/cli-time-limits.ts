@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { wakeUps } from "../../../packages/cli/doctor/checks/wake-ups.ts";
+import { wakeUpsCheck } from "../../../packages/cli/doctor/checks/wake-ups.ts";
 import type { Database } from "../../../packages/cli/doctor/database.ts";
 import type { Check } from "../../../packages/cli/doctor/finding.ts";
-import { examine } from "../../../packages/cli/doctor/run-checks.ts";
+import { runChecks } from "../../../packages/cli/doctor/run-checks.ts";
 import { tcpStore } from "../../../packages/cli/tcp-store.ts";
 
 // Prints how each CLI timeout stops a hung operation during garbage collection. Requires `--expose-gc`.
 
-const never = () => new Promise<never>(() => {});
+const hang = () => new Promise<never>(() => {});
 
 /** Accepts every command and subscription, but never delivers a message. */
 const database = {
@@ -18,13 +18,13 @@ const database = {
 
 async function lastFinding(...checks: Check[]): Promise<string | undefined> {
   const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
-  return (await examine(database, checks, options)).findings.at(-1)?.found;
+  return (await runChecks(database, checks, options)).findings.at(-1)?.found;
 }
 
 /** Passes after four seconds, well within the limit for one check. */
 const slowCheck = (): Check => ({
   id: "slow",
-  alone: true,
+  isolated: true,
   run: () =>
     new Promise((resolve) =>
       setTimeout(resolve, 4000, { status: "fine", severity: "none", found: "passed" }),
@@ -40,9 +40,9 @@ async function connectToSilentServer(): Promise<string> {
 
 setInterval(() => globalThis.gc?.(), 500);
 const [oneCheck, allChecks, message, connection] = await Promise.all([
-  lastFinding({ id: "hangs", run: never }),
+  lastFinding({ id: "hangs", run: hang }),
   lastFinding(...Array.from({ length: 5 }, slowCheck)),
-  lastFinding(wakeUps),
+  lastFinding(wakeUpsCheck),
   connectToSilentServer(),
 ]);
 process.stdout.write(JSON.stringify({ oneCheck, allChecks, message, connection }), () => process.exit());

@@ -1,16 +1,22 @@
 import { scenarios } from "../scenarios/index.ts";
-import { createWorld, type Report, runScenario, type Setting, type World } from "../scenarios/scenario.ts";
+import {
+  createContext,
+  type Report,
+  runScenario,
+  type ScenarioConfig,
+  type ScenarioContext,
+} from "../scenarios/scenario.ts";
 
 // Host for browser pages and VM scripts, where the test calls a global function.
 
-export type RunByName = (name: string, setting: Setting) => Promise<Report | undefined>;
+export type RunByName = (name: string, config: ScenarioConfig) => Promise<Report | undefined>;
 
-let world: Omit<World, "name"> | undefined;
+let context: Omit<ScenarioContext, "name"> | undefined;
 
-const runByName: RunByName = async (name, setting) => {
-  world ??= createWorld(setting);
-  const scenario = scenarios.find((one) => one.name === name);
-  return scenario && runScenario(scenario, world);
+const runByName: RunByName = async (name, config) => {
+  context ??= createContext(config);
+  const scenario = scenarios.find((candidate) => candidate.name === name);
+  return scenario && runScenario(scenario, context);
 };
 
 Object.assign(globalThis, { runByName });

@@ -20,11 +20,11 @@ interface Env {
 }
 
 interface Context {
-  waitUntil(work: Promise<unknown>): void;
+  waitUntil(promise: Promise<unknown>): void;
 }
 
 function callsOf(env: Env, ctx: Context): Record<string, () => Promise<unknown>> {
-  const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
+  const waitUntil = (promise: Promise<unknown>) => ctx.waitUntil(promise);
   const redis = { url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN };
   const name = crypto.randomUUID();
   const contend = (locks: Pick<Locks, "request">) =>

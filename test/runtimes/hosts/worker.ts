@@ -1,23 +1,23 @@
 import { scenarios } from "../scenarios/index.ts";
-import { createWorld, runScenario, type Setting } from "../scenarios/scenario.ts";
+import { createContext, runScenario, type ScenarioConfig } from "../scenarios/scenario.ts";
 
 // Host for workerd. Runs one scenario per request because requests can't share connections.
 
-interface Asked {
+interface RunRequest {
   readonly scenario: string;
-  readonly setting: Setting;
+  readonly setting: ScenarioConfig;
 }
 
 export default {
   async fetch(
     request: Request,
     _env: unknown,
-    ctx: { waitUntil(work: Promise<unknown>): void },
+    ctx: { waitUntil(promise: Promise<unknown>): void },
   ): Promise<Response> {
-    const { scenario: asked, setting } = (await request.json()) as Asked;
-    const scenario = scenarios.find(({ name }) => name === asked);
+    const { scenario: scenarioName, setting } = (await request.json()) as RunRequest;
+    const scenario = scenarios.find(({ name }) => name === scenarioName);
     if (!scenario) return new Response("no such scenario", { status: 404 });
-    const world = createWorld(setting, { waitUntil: (work) => ctx.waitUntil(work) });
-    return Response.json(await runScenario(scenario, world));
+    const context = createContext(setting, { waitUntil: (promise) => ctx.waitUntil(promise) });
+    return Response.json(await runScenario(scenario, context));
   },
 };

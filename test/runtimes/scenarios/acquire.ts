@@ -12,12 +12,12 @@ export const acquire: Scenario = {
     const lease = await locks.acquire(name, { metadata: { by: "é" } });
     equal([lease.name, lease.mode, lease.signal.aborted], [name, "exclusive", false], "the lease");
     check(Number.isSafeInteger(lease.fence) && lease.fence > 0, `fence ${lease.fence}`);
-    const left = lease.remainingMs();
-    check(left > 15_000 && left <= 30_000, `${left} ms remain of 30 s`);
+    const remainingMs = lease.remainingMs();
+    check(remainingMs > 15_000 && remainingMs <= 30_000, `${remainingMs} ms remain of 30 s`);
 
     const { held, kind, holders } = await locks.inspect(name);
     equal([held, kind, holders[0]?.metadata], [true, "mutex", { by: "é" }], "the result of inspect");
-    check((await lease.extend(60_000)) > left, "an extension prolongs the lease");
+    check((await lease.extend(60_000)) > remainingMs, "an extension prolongs the lease");
     equal(await lease.release(), "released", "release");
     equal((await locks.inspect(name)).held, false, "held after release");
   },
@@ -27,30 +27,30 @@ export const mutexEntry: Scenario = {
   name: "holdfast/mutex",
   async run({ name, namespace, gatewayUrl: url, token }) {
     const mutexes = createMutexes({ store: mutexStore({ url, token }), namespace });
-    const inside = await mutexes.request(name, async (lease) => {
+    const callbackResult = await mutexes.request(name, async (lease) => {
       equal(await mutexes.tryAcquire(name), null, "a second lease");
       return lease.name;
     });
-    equal(inside, name, "the function's result");
+    equal(callbackResult, name, "the function's result");
   },
 };
 
 export const abort: Scenario = {
   name: "abort a wait",
   async run({ name, first, second }) {
-    const held = await first.locks.acquire(name);
-    const waiting = async () => (await first.locks.inspect(name)).waiting;
+    const heldLease = await first.locks.acquire(name);
+    const waiterCount = async () => (await first.locks.inspect(name)).waiting;
     const controller = new AbortController();
-    const wait = rejection(
+    const abortedWait = rejection(
       second.locks.acquire(name, { waitMs: 20_000, signal: controller.signal }),
       "an aborted wait",
     );
-    await until(async () => (await waiting()) === 1, "the waiter is in the queue");
+    await until(async () => (await waiterCount()) === 1, "the waiter is in the queue");
     const reason = new Error("enough");
     controller.abort(reason);
-    check((await wait) === reason, "an abort rejects with its reason");
-    await until(async () => (await waiting()) === 0, "the waiter has left the queue");
-    await held.release();
+    check((await abortedWait) === reason, "an abort rejects with its reason");
+    await until(async () => (await waiterCount()) === 0, "the waiter has left the queue");
+    await heldLease.release();
     await (await second.locks.acquire(name, { waitMs: 0 })).release();
   },
 };
@@ -58,28 +58,28 @@ export const abort: Scenario = {
 export const fences: Scenario = {
   name: "fence and guard",
   async run({ name, namespace, first, second }) {
-    const seen: number[] = [];
+    const issuedFences: number[] = [];
     for (const { locks } of [first, second, first, second]) {
       const lease = await locks.acquire(name);
-      seen.push(lease.fence);
+      issuedFences.push(lease.fence);
       await lease.release();
     }
-    const [early = 0, late = 0] = seen;
+    const [earlyFence = 0, lateFence = 0] = issuedFences;
     check(
-      seen.every((fence, at) => Number.isSafeInteger(fence) && fence > (seen[at - 1] ?? 0)),
-      `fences ${seen}`,
+      issuedFences.every((fence, i) => Number.isSafeInteger(fence) && fence > (issuedFences[i - 1] ?? 0)),
+      `fences ${issuedFences}`,
     );
 
     const key = `${namespace}-guarded`;
     const guard = createGuard({ store: second.store });
-    equal((await guard.set(key, "late", { fence: late })).outcome, "written", "a write");
-    equal((await guard.set(key, "early", { fence: early })).outcome, "stale", "a late write");
+    equal((await guard.set(key, "late", { fence: lateFence })).outcome, "written", "a write");
+    equal((await guard.set(key, "early", { fence: earlyFence })).outcome, "stale", "a late write");
     equal(
-      await guard.get(key, { fence: late }),
-      { outcome: "read", fence: late, value: "late" },
+      await guard.get(key, { fence: lateFence }),
+      { outcome: "read", fence: lateFence, value: "late" },
       "the value after both",
     );
-    await guard.delete(key, { fence: late });
+    await guard.delete(key, { fence: lateFence });
   },
 };
 
@@ -87,24 +87,37 @@ export const errors: Scenario = {
   name: "errors",
   async run({ name, gatewayUrl: url, closedUrl, namespace, client }) {
     const { locks, traffic } = client();
-    const mistakes = [
+    const invalidCalls = [
       () => locks.acquire(""),
       () => locks.acquire(name, { ttlMs: -1 }),
       () => locks.acquire(name, { ttlMs: 1.5 }),
       () => locks.acquire(name, { ttlms: 1000 } as never),
       () => locks.acquire("\u{1f512}".repeat(257)),
     ];
-    for (const mistake of mistakes)
-      equal(codeOf(await rejection(mistake(), `${mistake}`)), "invalid-argument", `${mistake}`);
+    for (const invalidCall of invalidCalls)
+      equal(codeOf(await rejection(invalidCall(), `${invalidCall}`)), "invalid-argument", `${invalidCall}`);
     equal(traffic.requests, 0, "requests with invalid options");
 
-    const stranger = createLocks({ store: restStore({ url, token: "not-the-token" }), namespace });
-    equal(codeOf(await rejection(stranger.acquire(name), "a wrong token")), "unauthorized", "a wrong token");
+    const unauthorizedLocks = createLocks({ store: restStore({ url, token: "not-the-token" }), namespace });
+    equal(
+      codeOf(await rejection(unauthorizedLocks.acquire(name), "a wrong token")),
+      "unauthorized",
+      "a wrong token",
+    );
 
     // Each platform reports a closed port differently.
-    const nobody = restStore({ url: closedUrl, token: "token", timeoutMs: 1000, retry: { retries: 0 } });
-    const lost = createLocks({ store: nobody, namespace });
-    equal(codeOf(await rejection(lost.acquire(name), "a closed port")), "unavailable", "a closed port");
+    const unreachableStore = restStore({
+      url: closedUrl,
+      token: "token",
+      timeoutMs: 1000,
+      retry: { retries: 0 },
+    });
+    const unreachableLocks = createLocks({ store: unreachableStore, namespace });
+    equal(
+      codeOf(await rejection(unreachableLocks.acquire(name), "a closed port")),
+      "unavailable",
+      "a closed port",
+    );
   },
 };
 
@@ -119,8 +132,8 @@ export const upstash: Scenario = {
     const locks = createLocks({ store: upstashStore(new Redis({ url, token })), namespace });
     const lease = await locks.acquire(name, { metadata: "1" });
     equal((await locks.inspect(name)).holders[0]?.metadata, "1", "metadata that looks like a number");
-    const waiting = first.locks.acquire(name, { waitMs: 20_000 });
+    const pendingLease = first.locks.acquire(name, { waitMs: 20_000 });
     equal(await lease.release(), "released", "release");
-    await (await waiting).release();
+    await (await pendingLease).release();
   },
 };

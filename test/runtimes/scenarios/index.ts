@@ -2,10 +2,10 @@ import { abort, acquire, errors, fences, mutexEntry, upstash } from "./acquire.t
 import { client } from "./client.ts";
 import { first } from "./first.ts";
 import { contend, wakeUp } from "./handover.ts";
-import { expire, renew, taken } from "./lease-lifecycle.ts";
+import { expire, forcedRelease, renew } from "./lease-lifecycle.ts";
 import { response } from "./locked-response.ts";
 import { memory } from "./memory.ts";
-import { lazy, type Scenario } from "./scenario.ts";
+import { lazyScenario, type Scenario } from "./scenario.ts";
 import { webLocks } from "./web-locks.ts";
 
 export const AWAIT_USING = "await using";
@@ -17,10 +17,10 @@ export const scenarios: readonly Scenario[] = [
   wakeUp,
   renew,
   expire,
-  taken,
+  forcedRelease,
   abort,
   fences,
-  lazy(AWAIT_USING, async () => (await import("./await-using.ts")).awaitUsing),
+  lazyScenario(AWAIT_USING, async () => (await import("./await-using.ts")).awaitUsing),
   errors,
   mutexEntry,
   response,

@@ -31,20 +31,20 @@ export const expire: Scenario = {
   },
 };
 
-export const taken: Scenario = {
+export const forcedRelease: Scenario = {
   name: "loss: forced release",
   async run({ name, first, second }) {
-    const renewed = await first.locks.acquire(name, { ttlMs: TTL_MS, renew: true });
+    const renewingLease = await first.locks.acquire(name, { ttlMs: TTL_MS, renew: true });
     equal(await second.locks.forceRelease(name), true, "forced release");
-    await until(() => renewed.signal.aborted, "the renewal notices");
-    checkLoss(renewed.signal.reason, "taken");
-    equal(await renewed.release(), "lost", "release after the notification");
+    await until(() => renewingLease.signal.aborted, "the renewal notices");
+    checkLoss(renewingLease.signal.reason, "taken");
+    equal(await renewingLease.release(), "lost", "release after the notification");
 
-    const unaware = await first.locks.acquire(name);
+    const idleLease = await first.locks.acquire(name);
     await second.locks.forceRelease(name);
-    equal(unaware.signal.aborted, false, "notified without a request");
-    equal(await unaware.release(), "lost", "release without a notification");
-    equal(await unaware.release(), "lost", "release again");
+    equal(idleLease.signal.aborted, false, "notified without a request");
+    equal(await idleLease.release(), "lost", "release without a notification");
+    equal(await idleLease.release(), "lost", "release again");
   },
 };
 

@@ -4,21 +4,21 @@ import { createLocks, type Locks, type LocksOptions, restStore, type Store } fro
 export interface Scenario {
   readonly name: string;
   /** Throws on failure. */
-  run(world: World): Promise<void>;
+  run(context: ScenarioContext): Promise<void>;
 }
 
 /** Thrown when the runtime lacks a feature the scenario needs. The test decides whether that's expected. */
-class Unsupported extends Error {}
+class UnsupportedError extends Error {}
 
 /** A scenario in a module that some runtimes cannot load. */
-export function lazy(name: string, load: () => Promise<Scenario["run"]>): Scenario {
+export function lazyScenario(name: string, load: () => Promise<Scenario["run"]>): Scenario {
   return {
     name,
-    async run(world) {
+    async run(context) {
       const run = await load().catch((error: unknown) => {
-        throw new Unsupported(String(error));
+        throw new UnsupportedError(String(error));
       });
-      await run(world);
+      await run(context);
     },
   };
 }
@@ -26,40 +26,42 @@ export function lazy(name: string, load: () => Promise<Scenario["run"]>): Scenar
 // A minimal assertion library that all runtimes can load.
 
 const DEADLINE_MS = 10_000;
-const LOOK_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
-export function check(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new Error(what);
+export function check(condition: boolean, label: string): asserts condition {
+  if (!condition) throw new Error(label);
 }
 
 /** Compares values as JSON, which also works across realms. */
-export function equal(actual: unknown, expected: unknown, what: string): void {
-  const [is, should] = [actual, expected].map((value) => JSON.stringify(value) ?? String(value));
-  if (is !== should) throw new Error(`${what}: ${is}, not ${should}`);
+export function equal(actual: unknown, expected: unknown, label: string): void {
+  const [actualJson, expectedJson] = [actual, expected].map(
+    (value) => JSON.stringify(value) ?? String(value),
+  );
+  if (actualJson !== expectedJson) throw new Error(`${label}: ${actualJson}, not ${expectedJson}`);
 }
 
-export async function rejection(work: Promise<unknown>, what: string): Promise<unknown> {
+export async function rejection(promise: Promise<unknown>, label: string): Promise<unknown> {
   try {
-    await work;
+    await promise;
   } catch (error) {
     return error;
   }
-  throw new Error(`${what} did not reject`);
+  throw new Error(`${label} did not reject`);
 }
 
-export async function until(holds: () => boolean | Promise<boolean>, what: string): Promise<void> {
-  for (let left = DEADLINE_MS / LOOK_MS; left > 0; left--) {
-    if (await holds()) return;
-    await pause(LOOK_MS);
+export async function until(condition: () => boolean | Promise<boolean>, label: string): Promise<void> {
+  for (let remainingPolls = DEADLINE_MS / POLL_INTERVAL_MS; remainingPolls > 0; remainingPolls--) {
+    if (await condition()) return;
+    await pause(POLL_INTERVAL_MS);
   }
-  throw new Error(`timed out after ${DEADLINE_MS} ms: ${what}`);
+  throw new Error(`timed out after ${DEADLINE_MS} ms: ${label}`);
 }
 
 export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-export interface Setting {
+export interface ScenarioConfig {
   /** Isolates the runtimes, which share one gateway. */
   readonly namespace: string;
   readonly gatewayUrl: string;
@@ -77,11 +79,11 @@ export interface Setting {
 interface Client {
   readonly locks: Locks;
   readonly store: Store;
-  readonly traffic: ReturnType<typeof countedFetch>;
+  readonly traffic: ReturnType<typeof countingFetch>;
 }
 
 /** The context passed to a scenario. */
-export interface World extends Setting {
+export interface ScenarioContext extends ScenarioConfig {
   /** A lock name unique to this scenario. */
   readonly name: string;
   /** All scenarios share these two clients because each may keep a streaming connection open. */
@@ -93,17 +95,17 @@ export interface World extends Setting {
   readonly platform: Pick<LocksOptions, "waitUntil">;
 }
 
-export function createWorld(
-  setting: Setting,
+export function createContext(
+  config: ScenarioConfig,
   platform: Pick<LocksOptions, "waitUntil"> = {},
-): Omit<World, "name"> {
+): Omit<ScenarioContext, "name"> {
   const client = (): Client => {
-    const traffic = countedFetch();
-    const { gatewayUrl: url, token, namespace } = setting;
+    const traffic = countingFetch();
+    const { gatewayUrl: url, token, namespace } = config;
     const store = restStore({ url, token, fetch: traffic.fetch });
     return { store, traffic, locks: createLocks({ store, namespace, ...platform }) };
   };
-  return { ...setting, platform, client, first: client(), second: client() };
+  return { ...config, platform, client, first: client(), second: client() };
 }
 
 /** The result of one scenario in one runtime. */
@@ -114,34 +116,37 @@ export interface Report {
   readonly detail?: string;
 }
 
-const LIMIT_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Runs a scenario and returns its result. Never rejects. */
-export async function runScenario({ name, run }: Scenario, world: Omit<World, "name">): Promise<Report> {
-  const started = Date.now();
+export async function runScenario(
+  { name, run }: Scenario,
+  context: Omit<ScenarioContext, "name">,
+): Promise<Report> {
+  const startedAt = Date.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const limit = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`timed out after ${LIMIT_MS} ms`)), LIMIT_MS);
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`timed out after ${TIMEOUT_MS} ms`)), TIMEOUT_MS);
   });
   try {
-    await Promise.race([run({ ...world, name }), limit]);
-    return { name, outcome: "ok", ms: Date.now() - started };
+    await Promise.race([run({ ...context, name }), timeout]);
+    return { name, outcome: "ok", ms: Date.now() - startedAt };
   } catch (error) {
-    const outcome = error instanceof Unsupported ? "skipped" : "failed";
-    return { name, outcome, ms: Date.now() - started, detail: describe(error) };
+    const outcome = error instanceof UnsupportedError ? "skipped" : "failed";
+    return { name, outcome, ms: Date.now() - startedAt, detail: describeError(error) };
   } finally {
     clearTimeout(timer);
   }
 }
 
-function describe(error: unknown): string {
+function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const [where = ""] = /at .*$/m.exec(error.stack ?? "") ?? [];
-  return `${error.name}: ${error.message}${where && ` (${where.trim()})`}`;
+  const [stackFrame = ""] = /at .*$/m.exec(error.stack ?? "") ?? [];
+  return `${error.name}: ${error.message}${stackFrame && ` (${stackFrame.trim()})`}`;
 }
 
 /** Counts one client's total requests, pending requests, and event streams. */
-function countedFetch() {
+function countingFetch() {
   const traffic = { requests: 0, pending: 0, streams: 0 };
   const send: typeof fetch = async (input, init) => {
     if (String(input).includes("/subscribe/")) {

@@ -1,26 +1,26 @@
-import { handOver } from "./handover.ts";
-import { lazy, type Scenario } from "./scenario.ts";
+import { checkHandover } from "./handover.ts";
+import { lazyScenario, type Scenario } from "./scenario.ts";
 
 /** Scenarios for runtimes with TCP. Redis clients are imported lazily because other runtimes can't load them. */
 export const tcpScenarios: readonly Scenario[] = [
-  lazy("holdfast/redis/ioredis", async () => {
+  lazyScenario("holdfast/redis/ioredis", async () => {
     const [{ Redis }, { ioredisStore }] = await Promise.all([
       import("ioredis"),
       import("holdfast/redis/ioredis"),
     ]);
-    return async (world) => {
-      const client = new Redis(world.redis?.url ?? "");
-      await handOver(ioredisStore(client), world).finally(() => client.quit());
+    return async (context) => {
+      const client = new Redis(context.redis?.url ?? "");
+      await checkHandover(ioredisStore(client), context).finally(() => client.quit());
     };
   }),
-  lazy("holdfast/redis/node-redis", async () => {
+  lazyScenario("holdfast/redis/node-redis", async () => {
     const [{ createClient }, { nodeRedisStore }] = await Promise.all([
       import("redis"),
       import("holdfast/redis/node-redis"),
     ]);
-    return async (world) => {
-      const client = await createClient({ url: world.redis?.url ?? "" }).connect();
-      await handOver(nodeRedisStore(client), world).finally(() => client.close());
+    return async (context) => {
+      const client = await createClient({ url: context.redis?.url ?? "" }).connect();
+      await checkHandover(nodeRedisStore(client), context).finally(() => client.close());
     };
   }),
 ];

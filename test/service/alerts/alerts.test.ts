@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { OPERATOR, send } from "../../../packages/service/server/test-service.ts";
+import { OPERATOR_KEY, send } from "../../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const MINUTE_MS = 60_000;
@@ -28,7 +28,7 @@ onEveryEngine("alerts over 90 minutes of simulated activity", (fixture) => {
     };
     const app = lockService({
       redis,
-      operatorKey: OPERATOR,
+      operatorKey: OPERATOR_KEY,
       alerts: { webhooks: [{ url: WEBHOOK, secret }], dashboardUrl: "https://locks.example.com" },
     });
     const pause = () => new Promise((resolve) => setTimeout(resolve, MINUTE_MS / 2));

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 onEveryEngine("alerts and metrics with dead waiters in the queue", (fixture) => {
   /** Acquires each lock and queues waiters that never open their streams. */
   async function startWithDead(names: readonly string[], waiters: number) {
-    const scene = await startScene(fixture, {}, { waitedMs: MINUTE_MS });
+    const scene = await startAlertsFixture(fixture, {}, { waitedMs: MINUTE_MS });
     const setUp = scene.startInstance();
     for (const name of names) {
-      await scene.locks().acquire(name, FOR_A_DAY);
+      await scene.locks().acquire(name, DAY_LONG_LEASE);
       for (let i = 0; i < waiters; i++) {
         const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: `nonce-of-${i}`, forMs: 10 * MINUTE_MS };
         const body = { inQueue, attemptId: `attempt-${i}`, owner: `owner-of-${i}` };
@@ -21,7 +21,7 @@ onEveryEngine("alerts and metrics with dead waiters in the queue", (fixture) => 
 
   it("sends no alert if 60 locks each have one dead waiter", async () => {
     const scene = await startWithDead(sixty, 1);
-    await scene.minutes(2);
+    await scene.advanceMinutes(2);
     expect(scene.alerts).toEqual([]);
     expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({
       waiting: 0,
@@ -45,7 +45,7 @@ onEveryEngine("alerts and metrics with dead waiters in the queue", (fixture) => 
     const scene = await startWithDead(["import"], 100);
     const leaving = new AbortController();
     const waiting = scene.locks().acquire("import", { waitMs: 10 * MINUTE_MS, signal: leaving.signal });
-    await scene.minutes(2);
+    await scene.advanceMinutes(2);
     leaving.abort();
     await expect(waiting).rejects.toThrow();
     expect(scene.alerts).toMatchObject([{ rule: "waited", name: "import" }]);

@@ -3,27 +3,32 @@ import { onTestFinished } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
 import type { Alert } from "../../../packages/service/server/alerts/alert.ts";
-import { checkAll } from "../../../packages/service/server/alerts/check.ts";
+import { checkAlerts } from "../../../packages/service/server/alerts/check.ts";
 import {
   type LockServiceOptions,
   lockService,
   type ServiceEvent,
 } from "../../../packages/service/server/index.ts";
 import type { AlertsOptions } from "../../../packages/service/server/options/alerts.ts";
-import { type Ask, complete, lockApp, OPERATOR } from "../../../packages/service/server/test-service.ts";
+import {
+  lockApp,
+  OPERATOR_KEY,
+  sendAndWait,
+  type TestRequest,
+} from "../../../packages/service/server/test-service.ts";
 import { type Fixture, TOKEN } from "../../support/fixture.ts";
 
 export const MINUTE_MS = 60_000;
-export const WEBHOOK = "https://alerts.example.com/holdfast";
+export const WEBHOOK_URL = "https://alerts.example.com/holdfast";
 const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Starts a service with alerts on an empty database, recording its database and webhook requests. */
-export async function startScene(
+export async function startAlertsFixture(
   fixture: Fixture,
-  more: Partial<LockServiceOptions> = {},
-  rules: Partial<AlertsOptions> = {},
+  overrides: Partial<LockServiceOptions> = {},
+  alertOptions: Partial<AlertsOptions> = {},
 ) {
   const { gateway } = fixture;
   await gateway.command("FLUSHALL");
@@ -31,46 +36,46 @@ export async function startScene(
   const namespace = fixture.name();
   const alerts: Alert[] = [];
   const resolved: Alert[] = [];
-  const troubles: ServiceEvent[] = [];
+  const troubleEvents: ServiceEvent[] = [];
   /** The body of each request. */
   const requests: string[] = [];
-  const platform = globalThis.fetch;
-  const store = restStore({ ...redis, fetch: platform });
+  const realFetch = globalThis.fetch;
+  const store = restStore({ ...redis, fetch: realFetch });
   globalThis.fetch = async (input, init) => {
     requests.push(String(init?.body));
-    if (String(input) !== WEBHOOK) return platform(input, init);
+    if (String(input) !== WEBHOOK_URL) return realFetch(input, init);
     const { data } = JSON.parse(String(init?.body));
     alerts.push(...data.alerts);
     resolved.push(...data.resolved);
     return new Response();
   };
   onTestFinished(() => {
-    globalThis.fetch = platform;
+    globalThis.fetch = realFetch;
   });
 
   const settings = {
-    webhooks: [{ url: WEBHOOK, secret: SECRET }],
+    webhooks: [{ url: WEBHOOK_URL, secret: SECRET }],
     dashboardUrl: "https://locks.example.com",
-    ...rules,
+    ...alertOptions,
   };
   let instances = 0;
   const createOptions = (): LockServiceOptions => ({
     redis,
     namespace,
-    operatorKey: OPERATOR,
+    operatorKey: OPERATOR_KEY,
     // Instances with identical options would share in-memory state.
     keyCacheMs: ++instances,
     alerts: settings,
-    onEvent: (event) => event.type === "trouble" && troubles.push(event),
-    ...more,
+    onEvent: (event) => event.type === "trouble" && troubleEvents.push(event),
+    ...overrides,
   });
   function startInstance() {
     const app: Hono = lockService(createOptions());
     /** Waits for background work, then returns the response and the number of requests the service sent. */
-    return async (method: string, path: string, ask?: Ask) => {
+    return async (method: string, path: string, request?: TestRequest) => {
       const before = requests.length;
-      const answer = await complete(app, method, path, ask);
-      return { ...answer, requests: requests.length - before };
+      const response = await sendAndWait(app, method, path, request);
+      return { ...response, requests: requests.length - before };
     };
   }
   const call = startInstance();
@@ -80,11 +85,11 @@ export async function startScene(
     namespace,
     alerts,
     resolved,
-    troubles,
+    troubleEvents,
     call,
     startInstance,
     /** Unlike a process, a Worker isolate doesn't read everything at startup. */
-    checkInNewIsolate: () => checkAll(lockApp(createOptions()).context, settings, false),
+    checkInNewIsolate: () => checkAlerts(lockApp(createOptions()).context, settings, false),
     cron,
     /** A lock client that bypasses the service. */
     locks: (tenant?: string) => createLocks({ store, namespace: namespaceOf(tenant) }),
@@ -94,21 +99,21 @@ export async function startScene(
       ),
     /** Starts a run whose process never reaches the database again. Resolves once it's running. */
     crash: (options: CronRunOptions) =>
-      new Promise<void>((begun, refused) => {
+      new Promise<void>((resolve, reject) => {
         let isDead = false;
-        const fetch: typeof platform = (input, init) =>
-          isDead ? Promise.reject(new Error("killed")) : platform(input, init);
+        const fetch: typeof realFetch = (input, init) =>
+          isDead ? Promise.reject(new Error("killed")) : realFetch(input, init);
         const run = createCron({ store: restStore({ ...redis, fetch }), namespace }).run(options, () => {
           isDead = true;
-          begun();
+          resolve();
           return new Promise<void>(() => {});
         });
-        run.then(({ outcome }) => refused(new Error(`The run did not begin: ${outcome}.`)), refused);
+        run.then(({ outcome }) => reject(new Error(`The run did not begin: ${outcome}.`)), reject);
       }),
     /** How many times the service sent a command. */
     count: (command: string) => requests.join().toUpperCase().split(`["${command}"`).length - 1,
     /** Advances time while a monitor calls the service once a minute. */
-    async minutes(count: number) {
+    async advanceMinutes(count: number) {
       for (let i = 0; i < count; i++) {
         await sleep(MINUTE_MS);
         await call("GET", "/healthz");
@@ -124,7 +129,7 @@ export async function startScene(
   };
 }
 
-export type Scene = Awaited<ReturnType<typeof startScene>>;
+export type AlertsFixture = Awaited<ReturnType<typeof startAlertsFixture>>;
 
-export const FOR_A_DAY = { ttlMs: 86_400_000, renew: false } as const;
-export const inTenant = (tenant: string) => ({ "holdfast-tenant": tenant });
+export const DAY_LONG_LEASE = { ttlMs: 86_400_000, renew: false } as const;
+export const tenantHeader = (tenant: string) => ({ "holdfast-tenant": tenant });

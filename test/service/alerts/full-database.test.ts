@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
   async function fill(): Promise<void> {
@@ -11,9 +11,9 @@ onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
   it.each([0, 40_000])(
     "still reports locks and jobs in a database with %i unrelated keys",
     async (otherKeys) => {
-      const scene = await startScene(fixture);
+      const scene = await startAlertsFixture(fixture);
       await scene.addOtherKeys(otherKeys);
-      await scene.locks().acquire("report", FOR_A_DAY);
+      await scene.locks().acquire("report", DAY_LONG_LEASE);
       await scene.fail("backup");
       await scene.call("GET", "/metrics");
       await fill();
@@ -25,14 +25,14 @@ onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
       const { text } = await scene.call("GET", "/metrics");
       expect(text).toContain('holdfast_locks_held{tenant=""} 1');
       expect(text).toContain('holdfast_jobs_failed{tenant=""} 1');
-      expect(scene.troubles).toContainEqual(expect.objectContaining({ during: "alerting" }));
+      expect(scene.troubleEvents).toContainEqual(expect.objectContaining({ during: "alerting" }));
     },
   );
 
   it("marks the lock list as incomplete if the scan can't store its results", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     await scene.addOtherKeys(40_000);
-    await scene.locks().acquire("report", FOR_A_DAY);
+    await scene.locks().acquire("report", DAY_LONG_LEASE);
     await fill();
     expect((await scene.call("GET", "/v1/locks?sort=name")).json).toMatchObject({ complete: false });
     expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_locks_complete{tenant=""} 0');

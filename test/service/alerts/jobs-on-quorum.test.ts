@@ -3,7 +3,7 @@ import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packa
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { startVirtualGateway } from "../../support/virtual-time/gateway.ts";
-import { MINUTE_MS, sleep, startScene } from "./fixture.ts";
+import { MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 /** Starts a service on a quorum, and a cron client that uses the same nodes for locks. */
 async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } = {}) {
@@ -22,7 +22,7 @@ async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } 
   const platform = globalThis.fetch;
   const fetch: typeof platform = (input, init) =>
     isKilled ? Promise.reject(new Error("killed")) : platform(input, init);
-  const scene = await startScene(fixture, { nodes });
+  const scene = await startAlertsFixture(fixture, { nodes });
   const { namespace } = scene;
   const stores = nodes.map((node) => restStore({ ...node, fetch }));
   await foundQuorum(stores, { namespace });
@@ -54,7 +54,7 @@ onEveryEngine("monitoring jobs whose locks are stored on a quorum", (fixture) =>
     onTestFinished(kill);
     await begin("backup");
     await sleep(90_000);
-    await scene.minutes(1);
+    await scene.advanceMinutes(1);
     const running = { state: "running", error: null };
     expect(scene.alerts).toEqual([]);
     expect((await scene.call("GET", "/v1/jobs")).json.jobs).toMatchObject([running]);
@@ -64,7 +64,7 @@ onEveryEngine("monitoring jobs whose locks are stored on a quorum", (fixture) =>
     expect((await runAgain()).json).toEqual({ state: "running" });
 
     kill();
-    await scene.minutes(17);
+    await scene.advanceMinutes(17);
     expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
     expect((await runAgain()).json).toEqual({ state: "reopened" });
   });

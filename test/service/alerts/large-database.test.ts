@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 const SORTED = "/v1/locks?sort=name";
 const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);
@@ -11,7 +11,7 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   it.each([{}, { history: false } as const])(
     "lists a lock acquired through the service without another scan (options: %j)",
     async (options) => {
-      const scene = await startScene(fixture, { ...withoutAlerts, ...options });
+      const scene = await startAlertsFixture(fixture, { ...withoutAlerts, ...options });
       await scene.addOtherKeys(40_000);
       await scene.call("GET", SORTED);
       const scans = scene.count("SCAN");
@@ -22,10 +22,10 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   );
 
   it("lists a lock acquired directly with the SDK after the next scan, and reports the scan time", async () => {
-    const scene = await startScene(fixture, withoutAlerts);
+    const scene = await startAlertsFixture(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     const { scannedAt } = (await scene.call("GET", SORTED)).json;
-    await scene.locks().acquire("direct", FOR_A_DAY);
+    await scene.locks().acquire("direct", DAY_LONG_LEASE);
     await sleep(10_000);
     expect((await scene.call("GET", SORTED)).json).toMatchObject({ locks: [], scannedAt });
     await sleep(2 * MINUTE_MS);
@@ -35,7 +35,7 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   });
 
   it("removes unused locks from the index and keeps held ones", async () => {
-    const scene = await startScene(fixture, withoutAlerts);
+    const scene = await startAlertsFixture(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     await scene.call("POST", "/v1/locks/short/acquire", { body: { ttlMs: 1000 } });
     await scene.call("POST", "/v1/locks/long/acquire", { body: { ttlMs: 60 * MINUTE_MS } });
@@ -48,25 +48,25 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   });
 
   it("reports incomplete results in metrics, lists, and the log until the first scan finishes", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     await scene.addOtherKeys(700_000);
-    for (let i = 0; i < 20; i++) await scene.locks().acquire(`direct-${i}`, FOR_A_DAY);
+    for (let i = 0; i < 20; i++) await scene.locks().acquire(`direct-${i}`, DAY_LONG_LEASE);
     const first = await scene.call("GET", "/metrics");
     expect(first.text).toContain('holdfast_locks_complete{tenant=""} 0');
     expect(first.requests).toBeLessThan(50);
     expect((await scene.call("GET", SORTED)).json.complete).toBe(false);
-    await scene.minutes(1);
-    expect(scene.troubles).toMatchObject([
+    await scene.advanceMinutes(1);
+    expect(scene.troubleEvents).toMatchObject([
       { during: "alerting", reason: expect.stringContaining("alerts may miss locks") },
     ]);
-    await scene.minutes(2);
+    await scene.advanceMinutes(2);
     const { text } = await scene.call("GET", "/metrics");
     expect(text).toContain('holdfast_locks_complete{tenant=""} 1');
     expect(text).toContain('holdfast_locks_held{tenant=""} 20');
   }, 120_000);
 
   it("scans only once if several instances list locks concurrently", async () => {
-    const scene = await startScene(fixture, withoutAlerts);
+    const scene = await startAlertsFixture(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     await scene.call("GET", SORTED);
     const onePass = scene.count("SCAN");
@@ -78,18 +78,18 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   });
 
   it("includes a lock just acquired with the SDK in a single-page unsorted list", async () => {
-    const scene = await startScene(fixture, withoutAlerts);
+    const scene = await startAlertsFixture(fixture, withoutAlerts);
     await scene.addOtherKeys(100_000);
     await scene.call("GET", SORTED);
-    await scene.locks().acquire("direct", FOR_A_DAY);
+    await scene.locks().acquire("direct", DAY_LONG_LEASE);
     const page = await scene.call("GET", "/v1/locks");
     expect([names(page), page.json.cursor]).toEqual([["direct"], undefined]);
   });
 
   it("defers the alert check to the next request if the current one waited a long time for a lock", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     await scene.addOtherKeys(40_000);
-    await scene.locks().acquire("busy", { ...FOR_A_DAY, ttlMs: MINUTE_MS });
+    await scene.locks().acquire("busy", { ...DAY_LONG_LEASE, ttlMs: MINUTE_MS });
     const waited = await scene.call("POST", "/v1/locks/busy/acquire", { body: { waitMs: 25_000 } });
     expect([waited.status, scene.count("SCAN")]).toEqual([409, 0]);
     await scene.call("GET", "/healthz");
@@ -97,7 +97,7 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
   });
 
   it("averages at most about one SCAN call every two minutes across three instances", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     await scene.addOtherKeys(40_000);
     const instances = [scene.call, scene.startInstance(), scene.startInstance()];
     for (let i = 0; i < 60; i++)

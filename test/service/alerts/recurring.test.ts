@@ -2,35 +2,36 @@ import { expect, it } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 onEveryEngine("alerts for recurring problems", (fixture) => {
   it.each([1, 3])(
     "a semaphore's long-hold alert is resolved while %i newer holders remain, and their long hold is reported",
     async (count) => {
-      const scene = await startScene(fixture);
+      const scene = await startAlertsFixture(fixture);
       const pool = scene.locks().semaphore("pool", { permits: 20 });
-      const first = await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
+      const first = await pool.acquire({ ...DAY_LONG_LEASE, metadata: { host: "stuck-1" } });
       await sleep(61 * MINUTE_MS);
-      await scene.minutes(1);
-      for (let i = 0; i < count; i++) await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-2" } });
+      await scene.advanceMinutes(1);
+      for (let i = 0; i < count; i++)
+        await pool.acquire({ ...DAY_LONG_LEASE, metadata: { host: "stuck-2" } });
       await first.release();
-      await scene.minutes(6);
+      await scene.advanceMinutes(6);
       expect(scene.resolved).toMatchObject([{ text: expect.stringContaining("stuck-1") }]);
       await sleep(55 * MINUTE_MS);
-      await scene.minutes(1);
+      await scene.advanceMinutes(1);
       expect(scene.alerts.map(({ text }) => /stuck-\d/.exec(text)?.[0])).toEqual(["stuck-1", "stuck-2"]);
     },
   );
 
   it("successive long holds of a semaphore get different alert IDs, so receivers don't drop them as duplicates", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     for (let i = 0; i < 2; i++) {
-      const lease = await scene.locks().semaphore("pool", { permits: 20 }).acquire(FOR_A_DAY);
+      const lease = await scene.locks().semaphore("pool", { permits: 20 }).acquire(DAY_LONG_LEASE);
       await sleep(61 * MINUTE_MS);
-      await scene.minutes(1);
+      await scene.advanceMinutes(1);
       await lease.release();
-      await scene.minutes(6);
+      await scene.advanceMinutes(6);
     }
     const ids = scene.alerts.map(({ id }) => id);
     expect(new Set(ids).size).toBe(2);
@@ -38,24 +39,24 @@ onEveryEngine("alerts for recurring problems", (fixture) => {
   });
 
   it("a success resolves a job's alert even if it's running at every check, and its next failure is reported", async () => {
-    const scene = await startScene(fixture);
+    const scene = await startAlertsFixture(fixture);
     await scene.fail("sync");
-    await scene.minutes(1);
+    await scene.advanceMinutes(1);
     const run = (occurrence: string, work: () => Promise<void>) =>
       scene.cron().run({ job: "sync", occurrence, throwOnFailure: false }, work);
-    await run("second", () => scene.minutes(17));
+    await run("second", () => scene.advanceMinutes(17));
     expect(scene.resolved).toEqual([]);
-    await run("third", () => scene.minutes(17));
+    await run("third", () => scene.advanceMinutes(17));
     expect(scene.resolved).toMatchObject([{ rule: "failed", name: "sync" }]);
     await run("fourth", () => Promise.reject(new Error("no route")));
-    await scene.minutes(1);
+    await scene.advanceMinutes(1);
     expect(scene.alerts.slice(1)).toMatchObject([{ text: expect.stringContaining("no route") }]);
   });
 
   it.each([0, 14])(
     "a job that crashes on every run gets one alert, with %i skipped deliveries per run",
     async (skips) => {
-      const scene = await startScene(fixture);
+      const scene = await startAlertsFixture(fixture);
       /** Starts a run whose process never reaches the database again. */
       async function crash(occurrence: string) {
         let isDead = false;
@@ -73,7 +74,7 @@ onEveryEngine("alerts for recurring problems", (fixture) => {
         await sleep(1000);
         for (let i = 0; i < skips; i++)
           await scene.cron().run({ ...job, occurrence: `${occurrence}-${i}` }, () => {});
-        await scene.minutes(1);
+        await scene.advanceMinutes(1);
         const { text } = await scene.call("GET", "/metrics");
         await sleep(MINUTE_MS);
         return /^holdfast_jobs_failed\{tenant=""\} (\d)$/m.exec(text)?.[1];
@@ -85,14 +86,14 @@ onEveryEngine("alerts for recurring problems", (fixture) => {
       expect(scene.resolved).toEqual([]);
 
       await scene.cron().run({ job: "sync", occurrence: "mended" }, () => {});
-      await scene.cron().run({ job: "sync", occurrence: "next" }, () => scene.minutes(17));
+      await scene.cron().run({ job: "sync", occurrence: "next" }, () => scene.advanceMinutes(17));
       expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 1]);
     },
   );
 
   it("a long-wait alert keeps the same webhook-id across retries, even if database latency varies", async () => {
-    const scene = await startScene(fixture);
-    await scene.locks().acquire("report", FOR_A_DAY);
+    const scene = await startAlertsFixture(fixture);
+    await scene.locks().acquire("report", DAY_LONG_LEASE);
     const stop = new AbortController();
     const waiting = scene.locks().acquire("report", { waitMs: 60 * MINUTE_MS, signal: stop.signal });
     const send = globalThis.fetch;
@@ -104,7 +105,7 @@ onEveryEngine("alerts for recurring problems", (fixture) => {
       await sleep(3 * ids.length);
       return answer;
     };
-    await scene.minutes(8);
+    await scene.advanceMinutes(8);
     stop.abort();
     await expect(waiting).rejects.toThrow();
     expect(ids.length).toBeGreaterThan(1);

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { LockEventBody } from "../../../packages/service/protocol/index.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { MINUTE_MS, type Scene, sleep, startScene } from "./fixture.ts";
+import { type AlertsFixture, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 // The service doesn't inspect a lock while renewing its lease. That must not cause missed, late, or misdated loss
 // reports.
@@ -14,7 +14,7 @@ const FOUND_WITHIN_MS = 3000 + 15_000 + RENEWAL_MS;
 /** An instance checks alerts on the first request after 55 seconds. */
 const NEXT_CHECK_MS = MINUTE_MS + RENEWAL_MS;
 
-type Call = Scene["call"];
+type Call = AlertsFixture["call"];
 
 async function hold(call: Call, name: string, ttlMs = TTL_MS, attemptId = `attempt-of-${name}`) {
   const { json } = await call("POST", `/v1/locks/${name}/acquire`, { body: { ttlMs, attemptId } });
@@ -36,7 +36,7 @@ async function hold(call: Call, name: string, ttlMs = TTL_MS, attemptId = `attem
 
 async function start(fixture: Fixture, more: Partial<LockServiceOptions> = {}) {
   const expired: Pick<LockEventBody, "name" | "at">[] = [];
-  const scene = await startScene(fixture, {
+  const scene = await startAlertsFixture(fixture, {
     onEvent: (event) => event.type === "lock" && event.event.type === "expired" && expired.push(event.event),
     ...more,
   });
@@ -51,7 +51,7 @@ onEveryEngine("expiry detection while the service is renewing a lease", (fixture
     const editor = await hold(scene.call, "document");
     await editor.renewFor(3 * MINUTE_MS + 20_000);
     expect(scene.expired).toEqual([]);
-    await scene.minutes(1);
+    await scene.advanceMinutes(1);
     expect(scene.expired).toMatchObject([{ name: "document", at: near(editor.expiresAt) }]);
     expect(scene.alerts).toMatchObject([{ rule: "loss", name: "document" }]);
   });
@@ -106,7 +106,7 @@ onEveryEngine("expiry detection while the service is renewing a lease", (fixture
     // The lock remembers only its latest attempts.
     for (let i = 0; i < 20; i++) await (await hold(scene.call, "document", TTL_MS, `attempt-${i}`)).release();
     const second = await hold(scene.call, "document");
-    await scene.minutes(1);
+    await scene.advanceMinutes(1);
     expect(scene.expired).toMatchObject([{ name: "document", at: near(second.expiresAt) }]);
   });
 });

@@ -13,14 +13,14 @@ import { startWorker } from "../../support/worker.ts";
 // Dashboard fixtures: Chromium, plus the Worker in workerd with a real engine.
 
 const STORE_TOKEN = "store-token";
-export const OPERATOR = "operator-key-of-the-dashboard-tests";
+export const OPERATOR_KEY = "operator-key-of-the-dashboard-tests";
 /** For elements that appear after a while. */
-export const SOON = { timeout: 8000 };
-const SCREENSHOTS = fileURLToPath(new URL("screenshots/", import.meta.url));
+export const WAIT_OPTIONS = { timeout: 8000 };
+const SCREENSHOTS_DIR = fileURLToPath(new URL("screenshots/", import.meta.url));
 
-export type Scene = Awaited<ReturnType<typeof startScene>>;
+export type DashboardFixture = Awaited<ReturnType<typeof startDashboardFixture>>;
 
-interface SignIn {
+interface SignInOptions {
   /** Default: the operator key. */
   readonly key?: string;
   readonly tenant?: string;
@@ -28,129 +28,129 @@ interface SignIn {
   readonly at?: string;
 }
 
-const SIZES = [
+const VIEWPORTS = [
   [400, "dark"],
   [1600, "light"],
 ] as const;
 
-async function startScene(stack: AsyncDisposableStack) {
+async function startDashboardFixture(stack: AsyncDisposableStack) {
   const gateway = await startGateway({ port: 0, tokens: STORE_TOKEN });
   stack.defer(() => gateway.close());
   const worker = await startWorker({
     UPSTASH_REDIS_REST_URL: gateway.url,
     UPSTASH_REDIS_REST_TOKEN: STORE_TOKEN,
-    HOLDFAST_API_KEY: OPERATOR,
+    HOLDFAST_API_KEY: OPERATOR_KEY,
   });
   stack.defer(() => worker.stop());
   const browser = await startChromium();
   stack.defer(() => browser.close());
   // Tabs share the browser's cache, but not their storage.
   const context = await browser.newContext({ baseURL: worker.url });
-  context.setDefaultTimeout(SOON.timeout);
-  const call = caller(worker.url);
+  context.setDefaultTimeout(WAIT_OPTIONS.timeout);
+  const call = createApiCaller(worker.url);
   const store = restStore({ url: gateway.url, token: STORE_TOKEN });
   return {
     url: worker.url,
     context,
     /** A tenant's lock client that bypasses the service. */
-    beside: (tenant?: string) =>
+    directLocks: (tenant?: string) =>
       createLocks({ store, namespace: tenant === undefined ? "holdfast" : `holdfast.${tenant}` }),
     /** A cron client that bypasses the service. */
     cron: (host: string) => createCron({ store, host }),
     store,
     /** Sends a request to the service, as the operator by default. */
     call,
-    async acquire(name: string, wish = {}): Promise<{ name: string; owner: string; fence: number }> {
-      const body = { ttlMs: 600_000, waitMs: 0, ...wish };
+    async acquire(name: string, overrides = {}): Promise<{ name: string; owner: string; fence: number }> {
+      const body = { ttlMs: 600_000, waitMs: 0, ...overrides };
       const { status, json } = await call("POST", `/v1/locks/${encodeURIComponent(name)}/acquire`, body);
       if (status !== 200) throw new Error(`${name} was not acquired: ${status} ${JSON.stringify(json)}`);
       return json.lease;
     },
-    async makeKey(...scopes: string[]): Promise<{ key: string }> {
+    async createKey(...scopes: string[]): Promise<{ key: string }> {
       return (await call("POST", "/v1/keys", { label: scopes.join(" "), scopes })).json;
     },
     /** Deletes all data. */
     clear: () => gateway.command("FLUSHALL"),
-    overNodes: () => startNodes(gateway.url),
-    overSrh: startOverSrh,
+    startQuorumService: () => startQuorumService(gateway.url),
+    startSrhService: startSrhService,
   };
 }
 
 /** Starts a second service with locks on three nodes. */
-async function startNodes(url: string) {
+async function startQuorumService(url: string) {
   await using stack = new AsyncDisposableStack();
   const start = () => startGateway({ port: 0, tokens: STORE_TOKEN });
   const nodes = await Promise.all([start(), start(), start()]);
   for (const node of nodes) stack.defer(() => node.close());
-  const given = nodes.map((node) => ({ url: node.url, token: STORE_TOKEN }));
-  await foundQuorum(given.map(restStore));
+  const nodeEndpoints = nodes.map((node) => ({ url: node.url, token: STORE_TOKEN }));
+  await foundQuorum(nodeEndpoints.map(restStore));
   const worker = await startWorker({
     UPSTASH_REDIS_REST_URL: url,
     UPSTASH_REDIS_REST_TOKEN: STORE_TOKEN,
-    HOLDFAST_API_KEY: OPERATOR,
-    HOLDFAST_NODES: JSON.stringify(given),
+    HOLDFAST_API_KEY: OPERATOR_KEY,
+    HOLDFAST_NODES: JSON.stringify(nodeEndpoints),
   });
   stack.defer(() => worker.stop());
-  const owned = stack.move();
+  const resources = stack.move();
   return {
     url: worker.url,
     nodes,
-    call: caller(worker.url),
-    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+    call: createApiCaller(worker.url),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
 }
 
 /** Starts a second service on a self-hosted REST server. */
-async function startOverSrh() {
+async function startSrhService() {
   await using stack = new AsyncDisposableStack();
   const srh = stack.use(await startSrh());
   const worker = await startWorker({
     UPSTASH_REDIS_REST_URL: srh.url,
     UPSTASH_REDIS_REST_TOKEN: srh.token,
-    HOLDFAST_API_KEY: OPERATOR,
+    HOLDFAST_API_KEY: OPERATOR_KEY,
   });
   stack.defer(() => worker.stop());
-  const owned = stack.move();
+  const resources = stack.move();
   return {
     url: worker.url,
     srh,
-    call: caller(worker.url),
-    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+    call: createApiCaller(worker.url),
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
 }
 
-function caller(url: string) {
-  return async (method: string, path: string, body?: object, key = OPERATOR) => {
-    const answer = await fetch(url + path, {
+function createApiCaller(url: string) {
+  return async (method: string, path: string, body?: object, key = OPERATOR_KEY) => {
+    const response = await fetch(url + path, {
       method,
       headers: { authorization: `Bearer ${key}`, "content-type": "application/json" },
       ...(body && { body: JSON.stringify(body) }),
     });
-    const text = await answer.text();
-    return { status: answer.status, json: text === "" ? undefined : JSON.parse(text) };
+    const text = await response.text();
+    return { status: response.status, json: text === "" ? undefined : JSON.parse(text) };
   };
 }
 
 /** Records the requests and errors of a tab. */
-async function visit(page: Page) {
+async function instrumentPage(page: Page) {
   await page.setViewportSize({ width: 1280, height: 900 });
   /** Violations of the Content-Security-Policy, and uncaught exceptions. */
-  const faults: string[] = [];
+  const pageErrors: string[] = [];
   const requests: { readonly url: string; readonly authorization: string | undefined }[] = [];
   page.on("request", (request) => {
     requests.push({ url: request.url(), authorization: request.headers().authorization });
   });
-  page.on("pageerror", (error) => faults.push(error.message));
+  page.on("pageerror", (error) => pageErrors.push(error.message));
   page.on("dialog", (dialog) => {
-    faults.push(`a dialog of the browser: ${dialog.message()}`);
+    pageErrors.push(`a dialog of the browser: ${dialog.message()}`);
     void dialog.dismiss();
   });
   page.on("console", (message) => {
     // Chromium logs CSP violations to the console.
-    if (/content security policy/i.test(message.text())) faults.push(message.text());
+    if (/content security policy/i.test(message.text())) pageErrors.push(message.text());
   });
   /** Checks for horizontal overflow and serious axe violations, then takes a screenshot. */
-  async function look(view: string): Promise<void> {
+  async function checkView(view: string): Promise<void> {
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), view).toBe(0);
     await page.evaluate(axe.source);
     const { violations } = await page.evaluate(() =>
@@ -160,13 +160,13 @@ async function visit(page: Page) {
       .filter(({ impact }) => impact === "serious" || impact === "critical")
       .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
     expect(serious, view).toEqual([]);
-    await page.screenshot({ path: `${SCREENSHOTS}${view}.png` });
+    await page.screenshot({ path: `${SCREENSHOTS_DIR}${view}.png` });
   }
   return {
     page,
-    faults,
+    pageErrors,
     requests,
-    async signIn({ key = OPERATOR, tenant, at = "/" }: SignIn = {}) {
+    async signIn({ key = OPERATOR_KEY, tenant, at = "/" }: SignInOptions = {}) {
       await page.goto(at);
       await page.getByLabel("API key").fill(key);
       if (tenant !== undefined) {
@@ -179,13 +179,13 @@ async function visit(page: Page) {
       page.evaluate((to) => {
         location.hash = to;
       }, hash),
-    look,
-    /** Runs `look` in a large light-mode window and on a dark-mode phone. */
-    async lookAtSizes(view: string) {
-      for (const [width, colorScheme] of SIZES) {
+    checkView,
+    /** Runs `checkView` in a large light-mode window and on a dark-mode phone. */
+    async checkViewAtSizes(view: string) {
+      for (const [width, colorScheme] of VIEWPORTS) {
         await page.setViewportSize({ width, height: 900 });
         await page.emulateMedia({ colorScheme });
-        await look(`${view}-${width}`);
+        await checkView(`${view}-${width}`);
       }
     },
   };
@@ -199,18 +199,18 @@ export const test = base
   .extend("scene", { scope: "file" }, async ({}, { onCleanup }) => {
     const stack = new AsyncDisposableStack();
     onCleanup(() => stack.disposeAsync());
-    return startScene(stack);
+    return startDashboardFixture(stack);
   })
   .extend("visit", async ({ scene, task }, { onCleanup }) => {
     // On a retry, clear the fixed names used by the previous attempt.
     if (task.result?.retryCount) await scene.clear();
     const page = await scene.context.newPage();
-    const { faults, ...visited } = await visit(page);
+    const { pageErrors, ...tab } = await instrumentPage(page);
     onCleanup(async () => {
       await page.close();
-      expect(faults).toEqual([]);
+      expect(pageErrors).toEqual([]);
     });
-    return visited;
+    return tab;
   })
   .extend("page", ({ visit }) => visit.page)
   .skipIf(chromiumPath() === null && !process.env.CI);

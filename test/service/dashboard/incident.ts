@@ -15,29 +15,37 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 
 /** The lock that has been stuck for 7 hours. */
-export const STUCK = "payments:settle";
+export const STUCK_LOCK = "payments:settle";
 const WAITERS = 246;
 
 /** Mocks the service's responses for this page. */
-export async function showNight(page: Page): Promise<void> {
+export async function mockIncident(page: Page): Promise<void> {
   const now = Date.now();
   const row = stuckRow(now);
-  const others = ["invoice:1", "cart:2", "import:3"].map((name) => ({ ...row, name, waiting: 0, gone: 0 }));
+  const otherLocks = ["invoice:1", "cart:2", "import:3"].map((name) => ({
+    ...row,
+    name,
+    waiting: 0,
+    gone: 0,
+  }));
   const events = history(now);
   const jobs = jobsAt(now);
-  const answers: Readonly<Record<string, object>> = {
-    "/v1/locks": { locks: [row, ...others], asOf: now, total: 4, complete: true } satisfies LockPageBody,
-    [`/v1/locks/${encodeURIComponent(STUCK)}`]: inspection(now, row),
+  const responses: Readonly<Record<string, object>> = {
+    "/v1/locks": { locks: [row, ...otherLocks], asOf: now, total: 4, complete: true } satisfies LockPageBody,
+    [`/v1/locks/${encodeURIComponent(STUCK_LOCK)}`]: inspection(now, row),
     "/v1/history": { events } satisfies HistoryBody,
     "/v1/jobs": { jobs } satisfies JobPageBody,
-    "/v1/jobs/report": { ...jobs[1], missed: Array.from({ length: 42 }, (_, i) => hourOf(now) - i * HOUR) },
+    "/v1/jobs/report": {
+      ...jobs[1],
+      missed: Array.from({ length: 42 }, (_, i) => startOfHour(now) - i * HOUR),
+    },
     "/v1/stuck": {
       asOf: now,
       locks: {
         total: 4,
         waiting: WAITERS - 60,
         mostWaited: [row],
-        longestHeld: [row, ...others],
+        longestHeld: [row, ...otherLocks],
         complete: true,
         readAt: now,
       },
@@ -52,19 +60,19 @@ export async function showNight(page: Page): Promise<void> {
     } satisfies StuckBody,
   };
   await page.route("**/v1/**", async (route) => {
-    const json = answers[new URL(route.request().url()).pathname];
+    const json = responses[new URL(route.request().url()).pathname];
     await (json && route.request().method() === "GET" ? route.fulfill({ json }) : route.fallback());
   });
 }
 
-const hash = (nth: number) => (1000 + nth).toString(16).padEnd(40, "0");
-const hourOf = (now: number) => Math.floor(now / HOUR) * HOUR;
+const hash = (index: number) => (1000 + index).toString(16).padEnd(40, "0");
+const startOfHour = (now: number) => Math.floor(now / HOUR) * HOUR;
 
 function stuckRow(now: number): LockRow & { holder: object } {
   const since = now - 7 * HOUR;
   const holder = { hash: hash(0), mode: "exclusive", metadata: { host: "build-3", run: 8812 }, since };
   return {
-    name: STUCK,
+    name: STUCK_LOCK,
     kind: "mutex",
     capacity: 1,
     used: 1,
@@ -97,20 +105,37 @@ function inspection(now: number, row: ReturnType<typeof stuckRow>): InspectionBo
 }
 
 function history(now: number): HistoryBody["events"] {
-  const by = { name: STUCK, actor: "4kTq8sYc1LzR", actorLabel: "settlement", kind: "mutex" } as const;
-  const hold = (at: number, nth: number) =>
-    ({ ...by, at, type: "acquired", mode: "exclusive", holder: hash(nth), fence: at * 1000 }) as const;
-  const before = [3, 2, 1].flatMap((nth) => {
-    const begun = hold(now - 7 * HOUR - nth * 11 * MINUTE, 1000 + nth);
-    const type = nth === 2 ? "expired" : "released";
-    return [begun, { ...begun, type, at: begun.at + 3 * MINUTE, heldMs: 3 * MINUTE } as const];
+  const commonFields = {
+    name: STUCK_LOCK,
+    actor: "4kTq8sYc1LzR",
+    actorLabel: "settlement",
+    kind: "mutex",
+  } as const;
+  const acquiredEvent = (at: number, index: number) =>
+    ({
+      ...commonFields,
+      at,
+      type: "acquired",
+      mode: "exclusive",
+      holder: hash(index),
+      fence: at * 1000,
+    }) as const;
+  const earlierEvents = [3, 2, 1].flatMap((index) => {
+    const acquired = acquiredEvent(now - 7 * HOUR - index * 11 * MINUTE, 1000 + index);
+    const type = index === 2 ? "expired" : "released";
+    return [acquired, { ...acquired, type, at: acquired.at + 3 * MINUTE, heldMs: 3 * MINUTE } as const];
   });
-  const waits = Array.from(
+  const queuedEvents = Array.from(
     { length: WAITERS },
     (_, i) =>
-      ({ ...by, at: now - 7 * HOUR + (i + 1) * MINUTE, type: "queued", holder: hash(i + 1) }) as const,
+      ({
+        ...commonFields,
+        at: now - 7 * HOUR + (i + 1) * MINUTE,
+        type: "queued",
+        holder: hash(i + 1),
+      }) as const,
   );
-  return [...before, hold(now - 7 * HOUR, 0), ...waits].map((event, i) => ({
+  return [...earlierEvents, acquiredEvent(now - 7 * HOUR, 0), ...queuedEvents].map((event, i) => ({
     ...event,
     // Expirations are detected and recorded after the fact.
     id: `${event.type === "expired" ? now : event.at}-${i}`,
@@ -121,9 +146,14 @@ type State = "failed" | "succeeded" | "abandoned";
 
 /** `backup` failed, `report` hasn't been delivered since the night before last, and `import` was killed. */
 function jobsAt(now: number): JobPageBody["jobs"] {
-  const job = (name: string, latest: number, states: readonly [State, ...State[]], more = {}) => {
-    const runs = states.map((state, back) => {
-      const at = hourOf(now) - (latest + back) * HOUR;
+  const job = (
+    name: string,
+    latestHoursAgo: number,
+    states: readonly [State, ...State[]],
+    overrides = {},
+  ) => {
+    const runs = states.map((state, index) => {
+      const at = startOfHour(now) - (latestHoursAgo + index) * HOUR;
       return {
         id: `${name} ${at}`,
         job: name,
@@ -148,12 +178,12 @@ function jobsAt(now: number): JobPageBody["jobs"] {
       schedule: "0 * * * *",
       timeZone: "Europe/Berlin",
       lastSucceededAt: runs.find(({ state }) => state === "succeeded")?.endedAt ?? null,
-      nextAt: hourOf(now) + HOUR,
+      nextAt: startOfHour(now) + HOUR,
       overdue: true,
       state: states[0],
       error: runs[0]?.error ?? null,
       runs,
-      ...more,
+      ...overrides,
     };
   };
   return [

@@ -1,16 +1,16 @@
 import { expect, it, vi } from "vitest";
 import { createCron, type RunRecord } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { listWays } from "../../../packages/service/dashboard/site/state/run-now.ts";
-import { commandLine } from "../../cli/cli.ts";
-import { fails } from "../../cron/client.ts";
+import { listRunInstructions } from "../../../packages/service/dashboard/site/state/run-now.ts";
+import { setupCli } from "../../cli/cli.ts";
+import { throwing } from "../../cron/client.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 
 // "Run again" derives a command from the run's record. These tests record runs through the real callers, then execute
 // that command.
 
 onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f) => {
-  const cli = commandLine(() => f.gateway);
+  const cli = setupCli(() => f.gateway);
   const CRON_SECRET = "0123456789abcdef";
   const YEARLY = "0 0 1 1 *";
   const env = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN, CRON_SECRET });
@@ -18,7 +18,7 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
 
   const lineFor = async (job: string) => {
     const failed = (await historyOf(job)).filter(({ state }) => state === "failed");
-    return listWays(failed.slice(0, 1))[0]?.lines[0] ?? "";
+    return listRunInstructions(failed.slice(0, 1))[0]?.lines[0] ?? "";
   };
   const runCall = async (job: string, work: () => unknown) => {
     const call = new Function("cron", "work", "env", `return (async () => { ${await lineFor(job)} })()`);
@@ -41,7 +41,7 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
       "sh",
       ...holdfast,
     ];
-    expect(await cli.run([], { through: inShell })).toMatchObject({ code: 0, out: "done\n" });
+    expect(await cli.run([], { wrapCommand: inShell })).toMatchObject({ code: 0, out: "done\n" });
     await scheduled("false");
     expect((await historyOf(job)).map(({ state }) => state)).toEqual(["skipped", "succeeded", "failed"]);
   });
@@ -65,7 +65,10 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
   ])("on Vercel, reruns only the failed occurrence of %s", async (_, fired, options) => {
     using _log = vi.spyOn(console, "error").mockImplementation(() => {});
     const job = f.name();
-    const work = vi.fn().mockImplementationOnce(fails("down")).mockImplementationOnce(fails("still down"));
+    const work = vi
+      .fn()
+      .mockImplementationOnce(throwing("down"))
+      .mockImplementationOnce(throwing("still down"));
     const headers = { ...fired, authorization: `Bearer ${CRON_SECRET}` };
     const deliver = () =>
       vercelCron(job, work, { env: env(), ...options })(
@@ -94,7 +97,7 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
           );
       };
       const work = vi.fn();
-      await deliverBoth((i) => (i === failing ? fails("down") : work));
+      await deliverBoth((i) => (i === failing ? throwing("down") : work));
       await runCall(job, work);
       expect(work).toHaveBeenCalledTimes(2);
       expect(work).toHaveBeenLastCalledWith(env(), expect.objectContaining({ job }));
@@ -109,7 +112,7 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
     async (options) => {
       const job = f.name();
       await createCron({ env: env(), ...options }).run({ job, occurrence: "1" }, () => {});
-      expect(listWays(await historyOf(job))).toEqual([
+      expect(listRunInstructions(await historyOf(job))).toEqual([
         {
           advice: expect.stringContaining("your app"),
           lines: [`await cron.run({ job: "${job}", occurrence: "1" }, (run) => work(env, run));`],

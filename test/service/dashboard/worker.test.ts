@@ -3,8 +3,8 @@ import { sign } from "hono/jwt";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { lockService, optionsFromVariables } from "../../../packages/service/server/index.ts";
-import { SOON } from "../../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../../support/clear-before-retry.ts";
+import { WAIT_OPTIONS } from "../../../packages/service/server/test-service.ts";
+import { clearBeforeRetry } from "../../support/clear-before-retry.ts";
 import { serve } from "../../support/serve.ts";
 import { type RunningWorker, startWorker } from "../../support/worker.ts";
 
@@ -49,7 +49,7 @@ beforeAll(async () => {
   stack.defer(() => worker.stop());
 });
 afterAll(() => stack.disposeAsync());
-clearBeforeSecondTry(() => gateway);
+clearBeforeRetry(() => gateway);
 
 /** Sends a request to a service with these variables. */
 async function ask(variables: object, path: string, body?: object, more: RequestInit = {}) {
@@ -143,7 +143,7 @@ test("HOLDFAST_HISTORY turns lock history off or limits how much is kept", async
     return (await ask({}, "/v1/history?name=kept")).json.events;
   };
   expect(await kept({ HOLDFAST_HISTORY: "off" })).toEqual([]);
-  await vi.waitFor(async () => expect(await kept({})).toMatchObject([{ type: "acquired" }]), SOON);
+  await vi.waitFor(async () => expect(await kept({})).toMatchObject([{ type: "acquired" }]), WAIT_OPTIONS);
   const few = { HOLDFAST_HISTORY: '{ "events": 100, "keepMs": 600000 }' };
   expect((await ask(few, "/v1/overview?minutes=11")).json.complete).toBe(false);
 });

@@ -2,7 +2,7 @@ import { connect, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { createClient, watchLocks } from "../../../packages/sdk/client/index.ts";
-import { clearBeforeSecondTry } from "../../support/clear-before-retry.ts";
+import { clearBeforeRetry } from "../../support/clear-before-retry.ts";
 import { type RunningWorker, startWorker } from "../../support/worker.ts";
 
 const KEY = "test-api-key";
@@ -22,7 +22,7 @@ afterAll(async () => {
   await worker?.stop();
   await gateway?.close();
 });
-clearBeforeSecondTry(() => gateway);
+clearBeforeRetry(() => gateway);
 
 interface HttpLease {
   owner: string;

@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import { checkHistory, type HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { callInWorker, objectStore, PATIENCE, watch } from "./support/object.ts";
-import { type Hold, hold } from "./support/observed-lease.ts";
+import { callInWorker, objectControls, objectStore, WAIT_OPTIONS } from "./support/object.ts";
+import { hold, type ObservedLease } from "./support/observed-lease.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const ROUNDS = 3;
@@ -14,13 +14,13 @@ const runtime = withRuntime();
 /** Where the clients run and which fault is injected. */
 interface Scene {
   fault(namespace: string): Promise<unknown>;
-  hold(namespace: string, name: string, permits: number): Promise<Hold>;
+  hold(namespace: string, name: string, permits: number): Promise<ObservedLease>;
   /** Returns the ID of the call whose function ran. */
   once(namespace: string, key: string, id: string): Promise<string>;
 }
 
 const clientOf = (namespace: string) => ({ store: objectStore(runtime), namespace });
-const crash = (namespace: string) => watch(runtime, namespace).crash();
+const crash = (namespace: string) => objectControls(runtime, namespace).crash();
 
 const IN_NODE: Omit<Scene, "fault"> = {
   hold: (namespace, name, permits) => hold(createLocks(clientOf(namespace)), name, permits),
@@ -39,7 +39,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
 
 /** Starts 16 clients that each repeat their step until stopped. */
 function startClients(scene: Scene, namespace: string) {
-  const holds: Hold[] = [];
+  const holds: ObservedLease[] = [];
   /** The IDs returned for each key. */
   const results: Set<string>[] = [];
   const errors: unknown[] = [];
@@ -77,7 +77,7 @@ function startClients(scene: Scene, namespace: string) {
       const before = count();
       await vi.waitUntil(
         () => errors.length > 0 || count().every((now, i) => now >= (before[i] ?? 0) + 6),
-        PATIENCE,
+        WAIT_OPTIONS,
       );
       expect(errors).toEqual([]);
     },
@@ -89,7 +89,7 @@ function startClients(scene: Scene, namespace: string) {
 }
 
 /** Faults are omitted from the history, so the checker can't use them to excuse a violation. */
-function violationsIn(holds: readonly Hold[]): string[] {
+function violationsIn(holds: readonly ObservedLease[]): string[] {
   const events = holds.flatMap(({ name, permits, fence, askedAt, from, until }, i): HistoryEvent[] => [
     { type: "invoked", at: askedAt, op: `${i}`, client: `${i}`, names: [name], capacity: permits, weight: 1 },
     { type: "granted", at: from, op: `${i}`, fences: [fence], until },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { compareStores } from "../memory/differential/compare.ts";
-import { SUBJECTS } from "../memory/differential/subjects.ts";
+import { SUITES } from "../memory/differential/subjects.ts";
 import { withRuntime } from "./support/runtime.ts";
-import { emptySides } from "./support/store-pair.ts";
+import { createStorePair } from "./support/store-pair.ts";
 
 const MOVES = 100;
 /** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */
@@ -14,12 +14,12 @@ describe.each([
   { state: "that stays in memory", evicts: false, seed: 2 * SEED - 1 },
   { state: "that is evicted before each command", evicts: true, seed: 2 * SEED },
 ])("a Durable Object $state", ({ evicts, seed }) => {
-  it.each(Object.entries(SUBJECTS))(
+  it.each(Object.entries(SUITES))(
     `%s: matches the memory store over ${MOVES} random operations`,
     // Shrinking a failing sequence is slow.
     { timeout: 600_000 },
     async (_, subject) => {
-      const report = await compareStores(subject, () => emptySides(runtime, evicts), seed, MOVES);
+      const report = await compareStores(subject, () => createStorePair(runtime, evicts), seed, MOVES);
       if (report) expect.fail(report);
     },
   );

@@ -14,7 +14,7 @@ import type { Stub } from "../../../packages/sdk/stores/durable-object/platform.
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { callObject, forwardingBinding } from "./support/binding.ts";
-import { callInWorker, START_MS, watch } from "./support/object.ts";
+import { callInWorker, objectControls, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const runtime = withRuntime();
@@ -168,7 +168,7 @@ describe("an exhausted free-tier quota", () => {
   });
 
   it("doesn't fail an acquire if the lease is stored and only setting the alarm fails", async () => {
-    const object = watch(runtime, "last-row", { now: () => START_MS });
+    const object = objectControls(runtime, "last-row", { now: () => START_MS });
     const locks = createLocks({ store: durableObjectStore(real), namespace: "last-row" });
     await object.refuseNextAlarm(usedUp("rows written").message);
     const lease = await locks.acquire("name");

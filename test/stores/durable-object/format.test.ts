@@ -14,9 +14,9 @@ import { addressOf } from "../../../packages/sdk/stores/durable-object/storage/a
 import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/rows.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
 import { callObject } from "./support/binding.ts";
-import { objectStore, START_MS, watch } from "./support/object.ts";
+import { objectControls, objectStore, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
-import type { Fetched } from "./support/worker-messages.ts";
+import type { SerializedResponse } from "./support/worker-messages.ts";
 
 // The fixture is a recording of version 1: calls a millisecond apart, their responses, and the resulting rows. Never
 // change it. If these tests fail, deployed Workers and objects would too, so make the code read the old format as well.
@@ -35,7 +35,7 @@ let namespaces = 0;
 function newNamespace(namespace = `format-${++namespaces}`) {
   const now = () => START_MS + CALLS.length;
   const store = objectStore(runtime, { now });
-  const { sql } = watch(runtime, namespace, { now });
+  const { sql } = objectControls(runtime, namespace, { now });
   const options = { store, namespace };
   return {
     namespace,
@@ -50,7 +50,7 @@ function newNamespace(namespace = `format-${++namespaces}`) {
 
 async function post(object: string, call: unknown, version = 1, now = START_MS): Promise<unknown> {
   const init = { method: "POST", headers: { [VERSION_HEADER]: String(version) }, body: JSON.stringify(call) };
-  const { text } = await callObject<Fetched>(runtime, {
+  const { text } = await callObject<SerializedResponse>(runtime, {
     object,
     method: "fetch",
     args: [OBJECT_URL, init],
@@ -61,7 +61,7 @@ async function post(object: string, call: unknown, version = 1, now = START_MS):
 
 async function loadRecordedRows(namespace: string): Promise<void> {
   for (const statement of RECORDINGS.flatMap((name) => linesOf(`rows-${name}.sql`)))
-    await watch(runtime, namespace).sql(statement);
+    await objectControls(runtime, namespace).sql(statement);
 }
 
 describe("compatibility with version 1 of the protocol and storage format", () => {

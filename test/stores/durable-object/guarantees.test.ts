@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import { expect, it, vi } from "vitest";
 import { faultyFetch, manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks, type LockEvent } from "../../../packages/sdk/core/index.ts";
-import { objectStore, PATIENCE, START_MS } from "./support/object.ts";
+import { objectStore, START_MS, WAIT_OPTIONS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 // The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle-cleanup.test.ts` covers P9. P13
@@ -36,7 +36,7 @@ it("P4 a granted lock is released if the response never arrives and the caller a
   const caller = new AbortController();
   network.fail({ action: "hang", afterExecuting: true });
   const outcome = locks.acquire("name", { ttlMs: TTL_MS, signal: caller.signal }).catch((reason) => reason);
-  await vi.waitUntil(isHeld, PATIENCE);
+  await vi.waitUntil(isHeld, WAIT_OPTIONS);
   caller.abort("enough");
   expect(await outcome).toBe("enough");
   await Promise.all(background);
@@ -58,7 +58,7 @@ it("P5 the holder's signal aborts at the next renewal after forceRelease", async
   const lease = await locks.acquire("name", { ttlMs: TTL_MS, renew: true });
   await rival.forceRelease("name");
   await clock.advance(TTL_MS / 2);
-  await vi.waitUntil(() => lease.signal.aborted, PATIENCE);
+  await vi.waitUntil(() => lease.signal.aborted, WAIT_OPTIONS);
   expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "taken" });
 });
 
@@ -68,7 +68,7 @@ it("P8 P15 automatic renewal survives dropped requests and stops at maxHoldMs", 
   const lease = await locks.acquire("name", { ttlMs: TTL_MS, renew: { maxHoldMs } });
   network.fail({ action: "drop-request", times: 2 });
   await clock.advance(TTL_MS / 2);
-  await vi.waitUntil(() => lease.remainingMs() > TTL_MS / 2, PATIENCE);
+  await vi.waitUntil(() => lease.remainingMs() > TTL_MS / 2, WAIT_OPTIONS);
   await clock.advance(TTL_MS / 2 + 1000);
   expect([lease.signal.aborted, await isHeld()]).toEqual([false, true]);
   await clock.advance(maxHoldMs - TTL_MS);

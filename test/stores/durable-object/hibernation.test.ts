@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, it } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { objectStore, watch } from "./support/object.ts";
+import { objectControls, objectStore } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 /** workerd hibernates an object after 10 seconds unless a timer, request, or regular socket keeps it awake. */
@@ -13,7 +13,7 @@ const runtime = withRuntime();
 
 /** No event reports hibernation and checking wakes the object, so wait the full idle time before each check. */
 async function hibernates(namespace: string): Promise<boolean> {
-  const { look } = watch(runtime, namespace);
+  const { look } = objectControls(runtime, namespace);
   const { instances } = await look();
   for (let tries = 1; tries <= 3; tries++) {
     await sleep(IDLE_MS + 2000 * (tries - 1));
@@ -40,7 +40,7 @@ describe.concurrent("a Durable Object", () => {
     // This client's clock is frozen, so it doesn't poll. Only a notification can wake it.
     const waiter = createLocks({ store: objectStore(runtime), namespace, clock: manualClock() });
     const waiting = waiter.acquire("name", LONG);
-    await watch(runtime, namespace).untilSockets(1);
+    await objectControls(runtime, namespace).untilSockets(1);
     expect(await hibernates(namespace)).toBe(true);
     expect(await held.release()).toBe("released");
     const lease = await waiting;

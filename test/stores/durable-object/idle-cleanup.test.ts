@@ -4,7 +4,7 @@ import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.t
 import { mutex, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
-import { objectStore, PATIENCE, START_MS, watch } from "./support/object.ts";
+import { objectControls, objectStore, START_MS, WAIT_OPTIONS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const MINUTE_MS = 60_000;
@@ -19,7 +19,7 @@ function newNamespace() {
   const namespace = `idle-${++namespaces}`;
   let time = START_MS;
   const now = () => time;
-  const object = watch(runtime, namespace, { now });
+  const object = objectControls(runtime, namespace, { now });
   const options = { store: objectStore(runtime, { now }), namespace, clock: { ...systemClock, wall: now } };
 
   /** Fires every alarm due within `ms` and returns the remaining state. */
@@ -58,7 +58,7 @@ it("P9 locks leave no rows or alarm after a day, even if their holders and waite
   await dead.acquireAll(["first", "second"]);
   await dead.semaphore("pool", { permits: 2 }).acquire();
   void dead.acquire("held");
-  await vi.waitFor(async () => expect((await locks.inspect("held")).waiting).toBe(1), PATIENCE);
+  await vi.waitFor(async () => expect((await locks.inspect("held")).waiting).toBe(1), WAIT_OPTIONS);
 
   expect((await object.look()).rows).toBeGreaterThan(0);
   expect(await idleFor(DAY_MS)).toEqual(EMPTY);

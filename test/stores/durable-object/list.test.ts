@@ -4,7 +4,7 @@ import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { listPages } from "../../support/pagination.ts";
-import { objectStore, START_MS, watch } from "./support/object.ts";
+import { objectControls, objectStore, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const runtime = withRuntime();
@@ -46,7 +46,7 @@ it("locks.list needs no extra pages for 1,000 finished once keys, and misses no 
   const locks = createLocks({ store: objectStore(runtime, { now }), namespace: "busy" });
   const held = Array.from({ length: 30 }, (_, i) => `held-${i}`).sort();
   await locks.acquireAll(held, LONG);
-  await watch(runtime, "busy", { now }).fillFinished(0, 1000);
+  await objectControls(runtime, "busy", { now }).fillFinished(0, 1000);
 
   const whole = await locks.list();
   expect([whole.locks.map(({ name }) => name), whole.cursor]).toEqual([held, undefined]);
@@ -73,7 +73,7 @@ it("locks.list includes a once key's lock that has a waiter but no holder", asyn
   time += 2000;
   const giveUp = new AbortController();
   const waiting = locks.acquire("once:key", { waitMs: 120_000, signal: giveUp.signal });
-  await watch(runtime, "delayed", { now: () => time }).untilSockets(1);
+  await objectControls(runtime, "delayed", { now: () => time }).untilSockets(1);
   expect((await locks.list()).locks).toMatchObject([{ name: "once:key", held: false, waiting: 1 }]);
   giveUp.abort();
   await expect(waiting).rejects.toThrow();
@@ -85,7 +85,7 @@ it("locks.list includes a held lock that's stored after a result spanning severa
   const locks = createLocks(options);
   await createOnce(options)("key", () => "a".repeat(700_000), { maxResultLength: 1_000_000 });
   // Remove the expired lock, as any later write would. The next lock is then appended to the record.
-  const { sql } = watch(runtime, "large", { now: () => time });
+  const { sql } = objectControls(runtime, "large", { now: () => time });
   const rows = await sql("SELECT id, text FROM holdfast ORDER BY id");
   const record = JSON.parse(rows.map(({ text }) => text).join(""));
   const text = JSON.stringify({ ...record, entries: record.entries.slice(1) });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { objectStore, START_MS, watch } from "./support/object.ts";
+import { objectControls, objectStore, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const LONG = { ttlMs: 600_000 };
@@ -10,7 +10,10 @@ const LONG = { ttlMs: 600_000 };
 const runtime = withRuntime();
 
 describe.each([
-  { fault: "the object is aborted", restart: (namespace: string) => watch(runtime, namespace).crash() },
+  {
+    fault: "the object is aborted",
+    restart: (namespace: string) => objectControls(runtime, namespace).crash(),
+  },
   { fault: "workerd is killed", restart: runtime.killAndRestart },
 ])("the Durable Object store after $fault", ({ restart }) => {
   it("P1 a lock acquired earlier is still held", async () => {
@@ -30,7 +33,7 @@ describe.each([
     const first = await locks.request("name", ({ fence }) => fence);
     // After 30 minutes the lock's record has expired, but a sweep must preserve its fencing token.
     time += 30 * 60_000;
-    await watch(runtime, namespace, { now }).ring();
+    await objectControls(runtime, namespace, { now }).ring();
     await restart(namespace);
     time = START_MS - 60_000;
     expect(await locks.request("name", ({ fence }) => fence)).toBeGreaterThan(first);
@@ -40,7 +43,7 @@ describe.each([
 it("a Durable Object still handles calls and alarms after its storage is wiped", async () => {
   const namespace = crypto.randomUUID();
   const once = createOnce({ store: objectStore(runtime), namespace });
-  const object = watch(runtime, namespace);
+  const object = objectControls(runtime, namespace);
   await once("mail", () => {});
   await object.empty();
   expect(await once("mail", () => {})).toMatchObject({ outcome: "ran" });
@@ -54,7 +57,7 @@ it("P3 acquire and release are retried and take effect once if a crash loses the
   const network = faultyFetch(async (...request) => {
     const response = await fetch(...request);
     const text = await response.text();
-    await watch(runtime, namespace).crash();
+    await objectControls(runtime, namespace).crash();
     return new Response(text, response);
   });
   const locks = createLocks({ store: objectStore(runtime, { fetch: network.fetch }), namespace });

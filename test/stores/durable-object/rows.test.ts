@@ -2,15 +2,15 @@ import { expect, it } from "vitest";
 import { listLocks } from "../../../packages/sdk/core/commands/list-locks.ts";
 import { createGuard, createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
-import { objectStore, START_MS, watch } from "./support/object.ts";
+import { objectControls, objectStore, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
-import { numbered } from "./support/seed-data.ts";
+import { seedId } from "./support/seed-data.ts";
 
 const NAMESPACE = "holdfast";
 const now = () => START_MS;
 
 const runtime = withRuntime();
-const object = watch(runtime, NAMESPACE, { now });
+const object = objectControls(runtime, NAMESPACE, { now });
 const store = objectStore(runtime, { now });
 const clock = { ...systemClock, wall: now };
 const locks = createLocks({ store, clock });
@@ -21,21 +21,21 @@ const guard = createGuard({ store });
 /** Each operation receives an unused name. */
 const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {
   "a lock": (name) => locks.request(name, (lease) => lease.extend()),
-  "a busy lock": () => locks.tryAcquire(`once:${numbered(0)}`),
+  "a busy lock": () => locks.tryAcquire(`once:${seedId(0)}`),
   "several names": async (name) => (await locks.acquireAll([name, `${name}-2`])).release(),
   "a permit": (name) => locks.semaphore(name, { permits: 2 }).request(() => {}),
   "a latch": (name) => locks.latch(name, { count: 1 }).countDown(),
   update: (name) => locks.update(name, () => "1"),
   "a guarded key": (name) => guard.set(name, "value", { fence: 1 }),
-  inspect: () => locks.inspect(`once:${numbered(0)}`),
+  inspect: () => locks.inspect(`once:${seedId(0)}`),
   forceRelease: (name) => locks.acquire(name).then(() => locks.forceRelease(name)),
   "a page of names": () => locks.list({ limit: 10 }),
   "a page of locks": () => listLocks(store, NAMESPACE, { limit: 10 }),
   once: (name) => once(name, () => 1),
-  "a look at a running key": () => once.peek(numbered(0)),
+  "a look at a running key": () => once.peek(seedId(0)),
   forget: (name) => once(name, () => 1).then(() => once.forget(name)),
   "a job": (name) => cron.run({ job: name, schedule: "0 0 * * *" }, () => 1),
-  history: () => cron.history(numbered(0)),
+  history: () => cron.history(seedId(0)),
   "a page of jobs": () => cron.status(),
 };
 
@@ -55,8 +55,8 @@ it("rows read and written per operation stay about the same from 1,000 to 10,000
   await countRows("a");
   const few = await countRows("b");
   for (let from = 1000; from < 10_000; from += 1000) await object.fill(from, from + 1000);
-  expect(await cron.history(numbered(9999))).toMatchObject([{ state: "running" }]);
-  expect(await once.peek(numbered(9999))).toMatchObject({ state: "running" });
+  expect(await cron.history(seedId(9999))).toMatchObject([{ state: "running" }]);
+  expect(await once.peek(seedId(9999))).toMatchObject({ state: "running" });
 
   const many = await countRows("c");
   for (const [what, rows] of Object.entries(few)) {

@@ -4,7 +4,7 @@ import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createGuard, createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { singleStores, testClients } from "./clients.ts";
+import { singleNodeStores, testClients } from "./clients.ts";
 
 const token = "test-token";
 const clients = testClients();
@@ -29,7 +29,7 @@ const STORES: Record<string, (server: RedisServer) => Store | Promise<Store>> = 
   upstashStore: () => upstashStore(new Redis({ url: gateway.url, token })),
   "upstashStore without base64": () =>
     upstashStore(new Redis({ url: gateway.url, token, responseEncoding: false })),
-  ...singleStores(clients),
+  ...singleNodeStores(clients),
 };
 
 async function keyWith(hex: string): Promise<string> {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { singleStores, testClients } from "./clients.ts";
+import { singleNodeStores, testClients } from "./clients.ts";
 
 const offline = () => new Redis({ lazyConnect: true });
 
@@ -70,7 +70,7 @@ describe("a store's Redis client", () => {
   };
   const run = (store: ReturnType<typeof ioredisStore>) => store.run({ ...script, plain: true }, ["a"], []);
 
-  test.each(Object.entries(singleStores(clients)))(
+  test.each(Object.entries(singleNodeStores(clients)))(
     "%s: a new client runs only two scripts for its first acquire and release if the server has them cached",
     async (_, open) => {
       const scriptsRun = async () => {

@@ -19,14 +19,14 @@ interface Closable {
 export type TestClients = ReturnType<typeof testClients>;
 
 export function testClients() {
-  const kept: Closable[] = [];
+  const openClients: Closable[] = [];
   afterAll(() => {
-    for (const client of kept) client.destroy ? client.destroy() : client.disconnect?.();
+    for (const client of openClients) client.destroy ? client.destroy() : client.disconnect?.();
   });
   /** Ignores the client's errors and closes it after the file's tests. */
   function keep<Client extends Closable>(client: Client): Client {
     client.on("error", () => {});
-    kept.push(client);
+    openClients.push(client);
     return client;
   }
   return {
@@ -36,8 +36,8 @@ export function testClients() {
     ioredisCluster: (cluster: RedisCluster, options: ClusterOptions = {}) =>
       keep(new Cluster(listNodes(cluster), options as object)),
     async nodeRedis({ port }: Port, { socket, ...options }: RedisClientOptions = {}) {
-      const to = { host: "127.0.0.1", port, ...socket } as object;
-      const client = keep(createClient({ socket: to, ...options }));
+      const socketOptions = { host: "127.0.0.1", port, ...socket } as object;
+      const client = keep(createClient({ socket: socketOptions, ...options }));
       return (await client.connect()) as unknown as RedisClientType;
     },
     nodeRedisCluster: (cluster: RedisCluster) =>
@@ -50,9 +50,9 @@ function listNodes({ masters }: RedisCluster): { host: string; port: number }[] 
 }
 
 /** A store factory for each Redis client library. */
-export type StoreMakers = Record<string, (server: RedisServer) => Store | Promise<Store>>;
+export type StoreFactories = Record<string, (server: RedisServer) => Store | Promise<Store>>;
 
-export function singleStores(clients: TestClients): StoreMakers {
+export function singleNodeStores(clients: TestClients): StoreFactories {
   return {
     async ioredisStore(server) {
       const client = clients.ioredis(server);

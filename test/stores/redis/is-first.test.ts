@@ -8,7 +8,7 @@ import {
 } from "../../../packages/dev/testing/node/index.ts";
 import type { Reply, Store } from "../../../packages/sdk/core/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
-import { clusterStores, singleStores, testClients } from "./clients.ts";
+import { clusterStores, singleNodeStores, testClients } from "./clients.ts";
 
 const clients = testClients();
 
@@ -27,7 +27,7 @@ describe.runIf(realRedis())("isFirst", () => {
   });
   afterAll(() => Promise.all([server?.stop(), cluster?.stop()]));
 
-  test.each(Object.entries(singleStores(clients)))(
+  test.each(Object.entries(singleNodeStores(clients)))(
     "returns true for exactly one of two concurrent callers with %s",
     async (_, make) => {
       await expectOneFirstForEachKey([await make(server), await make(server)]);

@@ -20,7 +20,7 @@ import { createLocks, type LockEvent, type Locks } from "../../../packages/sdk/c
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
 import { nodeRedisStore } from "../../../packages/sdk/stores/redis/node-redis/index.ts";
-import { type Client, clients } from "../../core/replication/clients.ts";
+import { type Client, createClientFactory } from "../../core/replication/clients.ts";
 import { allJobs } from "../../cron/client.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
@@ -29,7 +29,7 @@ const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as
 // cross-slot scripts are rejected.
 describe("a clustered database behind a single address", () => {
   if (!realRedis()) return;
-  const connect = clients();
+  const connect = createClientFactory();
   let server: RedisServer;
   beforeAll(async () => {
     const args = ["--cluster-enabled", "yes", "--cluster-port", String(await freePort())];
@@ -133,7 +133,7 @@ describe("a read-only server", () => {
   const newName = () => `role-${++names}`;
 
   if (!realRedis()) return;
-  const connect = clients();
+  const connect = createClientFactory();
   let redis: ReplicatedRedis;
   let admin: Redis;
   beforeAll(async () => {

@@ -7,11 +7,11 @@ import {
   startRedisCluster,
   startRedisServer,
 } from "../../../packages/dev/testing/node/index.ts";
-import { clusterStores, singleStores, testClients } from "./clients.ts";
+import { clusterStores, singleNodeStores, testClients } from "./clients.ts";
 
 const clients = testClients();
 
-describe.concurrent.each(Object.entries(singleStores(clients)))("%s on redis-server", (name, make) => {
+describe.concurrent.each(Object.entries(singleNodeStores(clients)))("%s on redis-server", (name, make) => {
   if (!realRedis()) return;
   let server: RedisServer;
   beforeAll(async () => {

@@ -9,7 +9,7 @@ import { type UpstashStoreOptions, upstashStore } from "../../../packages/sdk/st
 type ClientOptions = Omit<RedisConfigNodejs, "url" | "token"> & { oldest?: boolean };
 
 /** Common client options, plus the oldest supported version. */
-export const CLIENTS: [string, ClientOptions][] = [
+export const CLIENT_VARIANTS: [string, ClientOptions][] = [
   ["defaults", {}],
   ["enableAutoPipelining: false", { enableAutoPipelining: false }],
   ["responseEncoding: false", { responseEncoding: false }],
@@ -23,20 +23,20 @@ export const CLIENTS: [string, ClientOptions][] = [
 /** Runs a gateway with fault injection for one test file. */
 export function testGateway() {
   let engine: RunningEngine | undefined;
-  let running: Gateway | undefined;
+  let runningGateway: Gateway | undefined;
   beforeAll(async () => {
     engine = await realRedis()?.start();
-    running = await startGateway({ port: 0, tokens: "secret-token", faults: true, ...engine });
+    runningGateway = await startGateway({ port: 0, tokens: "secret-token", faults: true, ...engine });
   });
-  afterEach(() => running?.faults.clear());
+  afterEach(() => runningGateway?.faults.clear());
   afterAll(async () => {
-    await running?.close();
+    await runningGateway?.close();
     await engine?.stop();
   });
 
   const gateway = (): Gateway => {
-    if (!running) throw new Error("the gateway runs only during tests");
-    return running;
+    if (!runningGateway) throw new Error("the gateway runs only during tests");
+    return runningGateway;
   };
   const redis = ({ oldest = false, ...options }: ClientOptions = {}) => {
     const config = { url: gateway().url, token: "secret-token", enableTelemetry: false, ...options };

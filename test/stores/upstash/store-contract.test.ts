@@ -4,12 +4,12 @@ import { storeContract } from "../../../packages/dev/testing/contract/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { skipIfNoStreams } from "../../../tools/verify/no-streams.ts";
 import { testSrh } from "../../support/srh.ts";
-import { CLIENTS, testGateway } from "./gateway.ts";
+import { CLIENT_VARIANTS, testGateway } from "./gateway.ts";
 
 const run = testGateway();
 const srh = testSrh();
 
-const clients = CLIENTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
+const clients = CLIENT_VARIANTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
 
 describe.concurrent.each(clients)("using an Upstash client with %s", (client, options) => {
   storeContract({ name: `upstashStore, ${client}`, makeStore: () => upstashStore(run.redis(options)) });

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import type { FaultRequest } from "../../../packages/dev/gateway/index.ts";
 import { createLocks, HoldfastError, type LockEvent, type Locks } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { CLIENTS, testGateway } from "./gateway.ts";
+import { CLIENT_VARIANTS, testGateway } from "./gateway.ts";
 
 // Tests behavior that depends on the client and its options. store-contract.test.ts covers the shared store contract.
 
@@ -35,7 +35,7 @@ async function expectRefusal(locks: Locks, code: string, name = newName()): Prom
     expect(everything).not.toContain(secret);
 }
 
-describe.each(CLIENTS)("upstashStore using a client with %s", (_, options) => {
+describe.each(CLIENT_VARIANTS)("upstashStore using a client with %s", (_, options) => {
   test("P3 acquire succeeds after a lost response, and metadata is returned unchanged", async () => {
     const locks = run.locks(options);
     await (await locks.acquire(newName())).release();
@@ -153,7 +153,7 @@ test.each([[{}], [{ oldest: true }]])(
 );
 
 describe("a waiter", () => {
-  test.each(CLIENTS.filter(([name]) => /^(defaults|responseEncoding|@upstash)/.test(name)))(
+  test.each(CLIENT_VARIANTS.filter(([name]) => /^(defaults|responseEncoding|@upstash)/.test(name)))(
     "is notified through the event stream and confirms the lock in one request, using a client with %s",
     async (_, options) => {
       const name = newName();

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, it } from "vitest";
-import { ifTryFails } from "../attempts.ts";
+import { onAttemptFailure } from "../attempts.ts";
 import { gate } from "../event-order.ts";
 
 // `test/tooling/test-retries.test.ts` runs these tests individually with one retry.
@@ -15,7 +15,7 @@ const rejectLater = () => void testsEnded.opened.then(() => Promise.reject(new E
 let cleanups = 0;
 it("fails once and leaves work behind", ({ task }) => {
   if (task.result?.retryCount) return expect(cleanups).toBe(1);
-  ifTryFails(() => cleanups++);
+  onAttemptFailure(() => cleanups++);
   rejectLater();
   void testsEnded.opened.then(() =>
     process.nextTick(() => {

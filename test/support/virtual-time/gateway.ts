@@ -1,8 +1,8 @@
 import { type FaultRequest, Faults } from "../../../packages/dev/gateway/execution/faults.ts";
-import { disturb } from "../../../packages/dev/gateway/execution/inject-fault.ts";
+import { runWithFaults } from "../../../packages/dev/gateway/execution/inject-fault.ts";
 import type { Gateway } from "../../../packages/dev/gateway/index.ts";
-import { fetchWire } from "../../../packages/dev/testing/fetch-faults.ts";
-import { type ReadRequest, readRequest } from "../../../packages/dev/testing/fetch-request.ts";
+import { fetchFaultTransport } from "../../../packages/dev/testing/fetch-faults.ts";
+import { type BufferedRequest, readRequest } from "../../../packages/dev/testing/fetch-request.ts";
 import { type SimulatedServer, startServer } from "../../../packages/dev/testing/simulation/server.ts";
 import { openEventStream } from "../../../packages/dev/testing/simulation/streams.ts";
 import { platformTime, startVirtualTime } from "./time.ts";
@@ -11,17 +11,17 @@ import { platformTime, startVirtualTime } from "./time.ts";
 export type LockGateway = Pick<Gateway, "url" | "faults" | "engine" | "command" | "close">;
 
 /** Client-to-server latency. Responses have no latency. */
-const WAY_MS = 1;
+const REQUEST_LATENCY_MS = 1;
 /** A stream opens its own connection to the engine, which takes longer than a command. */
-const OPENING_MS = 5;
+const STREAM_OPEN_MS = 5;
 /** How long the server takes to notice a client disconnect. */
-const NOTICED_AFTER_MS = 1;
+const DISCONNECT_DELAY_MS = 1;
 
-const JSON_TYPE = { "content-type": "application/json" };
-const fetching = fetchWire({ setTimeout: (fn, ms) => setTimeout(fn, ms) });
-const gateways = new Map<string, (request: ReadRequest) => Promise<Response>>();
+const JSON_HEADERS = { "content-type": "application/json" };
+const baseWire = fetchFaultTransport({ setTimeout: (fn, ms) => setTimeout(fn, ms) });
+const gateways = new Map<string, (request: BufferedRequest) => Promise<Response>>();
 const platformFetch = globalThis.fetch;
-let started = 0;
+let gatewayCount = 0;
 
 /**
  * Starts a socketless gateway backed by the simulation server, under virtual time. It supports fault injection. Until
@@ -29,15 +29,15 @@ let started = 0;
  */
 export async function startVirtualGateway(token: string): Promise<LockGateway> {
   const stopTime = startVirtualTime();
-  const url = `http://redis-${++started}.virtual`;
+  const url = `http://redis-${++gatewayCount}.virtual`;
   const server = await startServer(platformTime);
   const faults = new Faults(true, 0);
   gateways.set(url, async (request) => {
-    await fetching.pause(WAY_MS + faults.requestMs);
-    const sent = new Headers(request.resend.headers).get("authorization");
-    return sent === `Bearer ${token}`
-      ? answer(server, faults, request)
-      : fetching.fail(401, "Unauthorized", {});
+    await baseWire.pause(REQUEST_LATENCY_MS + faults.requestMs);
+    const authorization = new Headers(request.resend.headers).get("authorization");
+    return authorization === `Bearer ${token}`
+      ? handleRequest(server, faults, request)
+      : baseWire.fail(401, "Unauthorized", {});
   });
   globalThis.fetch = virtualFetch;
   return {
@@ -45,7 +45,7 @@ export async function startVirtualGateway(token: string): Promise<LockGateway> {
     faults,
     engine: { kind: "embedded", restart: async () => server.restart(0, "lost") },
     async command(...args) {
-      await fetching.pause(WAY_MS);
+      await baseWire.pause(REQUEST_LATENCY_MS);
       const reply = server.command(...args.map(String));
       if (reply instanceof Error) throw new Error(reply.message);
       return reply;
@@ -72,28 +72,32 @@ const virtualFetch: typeof fetch = async (input, init) => {
 };
 
 /** Handles an authenticated request. */
-async function answer(server: SimulatedServer, faults: Faults, request: ReadRequest): Promise<Response> {
+async function handleRequest(
+  server: SimulatedServer,
+  faults: Faults,
+  request: BufferedRequest,
+): Promise<Response> {
   const path = decodeURIComponent(new URL(request.url).pathname);
   const [, channel] = /^\/subscribe\/(.+)$/s.exec(path) ?? [];
-  const seen: FaultRequest = {
+  const faultRequest: FaultRequest = {
     path,
     commands: channel === undefined ? request.commands.map((args) => [...args]) : [["SUBSCRIBE", channel]],
   };
-  const hits = faults.take(() => seen, channel !== undefined);
-  const wire = { ...fetching, flushScripts: async () => server.command("SCRIPT", "FLUSH") };
+  const matchedFaults = faults.take(() => faultRequest, channel !== undefined);
+  const wire = { ...baseWire, flushScripts: async () => server.command("SCRIPT", "FLUSH") };
   const execute = async () => {
     if (channel === undefined) {
-      const answered = await server.execute(request, faults.inScripts(path));
-      return new Response(answered?.body ?? "", { status: answered?.status ?? 503, headers: JSON_TYPE });
+      const result = await server.execute(request, faults.inScripts(path));
+      return new Response(result?.body ?? "", { status: result?.status ?? 503, headers: JSON_HEADERS });
     }
-    await fetching.pause(OPENING_MS);
-    const { response, cut } = subscribe(server, faults, channel, seen, request.signal);
-    const late = hits.find(({ action }) => action === "cut-stream");
-    if (late) setTimeout(cut, late.delayMs ?? 0);
+    await baseWire.pause(STREAM_OPEN_MS);
+    const { response, cut } = subscribe(server, faults, channel, faultRequest, request.signal);
+    const cutFault = matchedFaults.find(({ action }) => action === "cut-stream");
+    if (cutFault) setTimeout(cut, cutFault.delayMs ?? 0);
     return response;
   };
-  const response = await disturb(hits, wire, execute, (response) => response);
-  await fetching.pause(faults.replyMs);
+  const response = await runWithFaults(matchedFaults, wire, execute, (response) => response);
+  await baseWire.pause(faults.replyMs);
   return response;
 }
 
@@ -105,22 +109,22 @@ function subscribe(
   request: FaultRequest,
   signal: AbortSignal | null,
 ): { readonly response: Response; cut(): void } {
-  let open = true;
+  let isOpen = true;
   const end = (error?: unknown) => {
-    if (!open) return;
-    open = false;
+    if (!isOpen) return;
+    isOpen = false;
     if (error !== undefined) stream.fail(error);
-    forget();
-    setTimeout(() => leave?.(), NOTICED_AFTER_MS);
+    unregister();
+    setTimeout(() => unsubscribe?.(), DISCONNECT_DELAY_MS);
   };
   const cut = () => end(new TypeError("terminated"));
-  const forget = faults.register({ request, cut });
+  const unregister = faults.register({ request, cut });
   const stream = openEventStream(channel, () => end());
   const send = async (message: string) => {
-    await fetching.pause(faults.replyMs);
-    if (open) stream.line(`message,${channel},${message}`);
+    await baseWire.pause(faults.replyMs);
+    if (isOpen) stream.line(`message,${channel},${message}`);
   };
-  const leave = server.subscribe(channel, send, cut);
+  const unsubscribe = server.subscribe(channel, send, cut);
   signal?.addEventListener("abort", () => end(signal.reason), { once: true });
   return { response: stream.response, cut };
 }

@@ -11,16 +11,16 @@ export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
   get nowMs() {
     return Date.now() - EPOCH_MS;
   },
-  at(atMs, happen) {
-    const timer = setTimeout(happen, atMs - platformTime.nowMs);
+  at(atMs, callback) {
+    const timer = setTimeout(callback, atMs - platformTime.nowMs);
     return { cancel: () => clearTimeout(timer) };
   },
   // The runtime already waits for promises.
   entered() {},
 };
 
-let users = 0;
-let stop = () => {};
+let refCount = 0;
+let restoreRealTime = () => {};
 
 /**
  * Switches the whole process to virtual time: the next timer fires as soon as everything the previous one started has
@@ -30,13 +30,13 @@ let stop = () => {};
  * @returns a function that restores real time once every caller has called it.
  */
 export function startVirtualTime(): () => void {
-  if (users++ === 0) stop = replacePlatform();
+  if (refCount++ === 0) restoreRealTime = installFakes();
   return () => {
-    if (--users === 0) stop();
+    if (--refCount === 0) restoreRealTime();
   };
 }
 
-function replacePlatform(): () => void {
+function installFakes(): () => void {
   const { waitFor, waitUntil } = vi;
   const { timeout } = AbortSignal;
   // The SDK caches random bytes for a second, and every start reuses the same date and seed. Drawing a byte at the real
@@ -54,7 +54,7 @@ function replacePlatform(): () => void {
   AbortSignal.timeout = virtualTimeout;
   const random = createRandom(1, "platform").bytes;
   Object.defineProperties(crypto, {
-    subtle: { value: holdingTime(crypto.subtle), configurable: true },
+    subtle: { value: withTimePaused(crypto.subtle), configurable: true },
     getRandomValues: {
       value: (bytes: Uint8Array) => {
         bytes.set(random(bytes.length));
@@ -73,20 +73,22 @@ function replacePlatform(): () => void {
 }
 
 /** Pauses virtual time while other threads compute digests and signatures. */
-function holdingTime(subtle: SubtleCrypto): SubtleCrypto {
-  let running = 0;
-  const hold = async (work: Promise<unknown>) => {
-    if (running++ === 0) vi.setTimerTickMode("manual");
+function withTimePaused(subtle: SubtleCrypto): SubtleCrypto {
+  let pendingCount = 0;
+  const pauseUntilSettled = async (promise: Promise<unknown>) => {
+    if (pendingCount++ === 0) vi.setTimerTickMode("manual");
     try {
-      return await work;
+      return await promise;
     } finally {
-      if (--running === 0 && vi.isFakeTimers()) vi.setTimerTickMode("nextTimerAsync");
+      if (--pendingCount === 0 && vi.isFakeTimers()) vi.setTimerTickMode("nextTimerAsync");
     }
   };
   return new Proxy(subtle, {
     get(target, name) {
       const value = Reflect.get(target, name);
-      return typeof value === "function" ? (...args: unknown[]) => hold(value.apply(target, args)) : value;
+      return typeof value === "function"
+        ? (...args: unknown[]) => pauseUntilSettled(value.apply(target, args))
+        : value;
     },
   });
 }

@@ -2,9 +2,9 @@ import { fileURLToPath } from "node:url";
 import { bundleApp } from "../../../test/support/bundle.ts";
 import { startWorkerd } from "../../../test/support/workerd.ts";
 import { objectPrice, upstashPrice } from "../../costs/prices.ts";
-import type { Add } from "../bench.ts";
+import type { AddMetric } from "../bench.ts";
 import type { Network } from "../network.ts";
-import type { Order, Uses } from "./worker/index.ts";
+import type { OperationRequest, Operations } from "./worker/index.ts";
 import type { Usage } from "./worker/metered-object.ts";
 import type { StoreName } from "./worker/stores.ts";
 
@@ -17,58 +17,58 @@ interface Bill {
 }
 
 /** The Worker with one of the two stores. */
-export interface Side {
+export interface Backend {
   readonly name: StoreName;
-  call<Use extends keyof Uses>(
-    use: Use,
-    ...args: Parameters<Uses[Use]>
-  ): Promise<Awaited<ReturnType<Uses[Use]>>>;
+  call<Name extends keyof Operations>(
+    use: Name,
+    ...args: Parameters<Operations[Name]>
+  ): Promise<Awaited<ReturnType<Operations[Name]>>>;
   /** Returns the bill since the last call. The store must have been used. */
   takeBill(): Promise<Bill>;
 }
 
 /** Starts a new workerd process with a round-trip time of `rttMs` to both stores. */
-export async function startSides(network: Network, rttMs: number) {
+export async function startBackends(network: Network, rttMs: number) {
   const entry = fileURLToPath(new URL("./worker/index.ts", import.meta.url));
   await network.call("setRtt", rttMs);
-  const running = await startWorkerd({
+  const workerd = await startWorkerd({
     name: "bench",
     modules: new Map([["worker.js", await bundleApp(entry, "neutral", "build")]]),
     compatibility: { compatibilityDate: "2026-11-02", compatibilityFlags: [] },
     env: { url: network.url, token: network.token },
     durableObject: { binding: "HOLDFAST", exportName: "MeteredObject" },
   });
-  const callerOf =
-    (store: StoreName): Side["call"] =>
+  const createCaller =
+    (store: StoreName): Backend["call"] =>
     async (use, ...args) => {
-      const order: Order = { store, rttMs, use, args };
-      const response = await fetch(running.url, { method: "POST", body: JSON.stringify(order) });
+      const request: OperationRequest = { store, rttMs, use, args };
+      const response = await fetch(workerd.url, { method: "POST", body: JSON.stringify(request) });
       if (!response.ok) throw new Error(`the Worker failed at ${use}: ${await response.text()}`);
       return response.json();
     };
-  const redis: Side = {
+  const redis: Backend = {
     name: "Redis",
-    call: callerOf("Redis"),
+    call: createCaller("Redis"),
     async takeBill() {
       const { requests, billedCommands } = await network.call("meter");
       await network.call("resetMeter");
       return { requests, commands: billedCommands, dollars: upstashPrice(billedCommands) };
     },
   };
-  const object: Side = {
+  const object: Backend = {
     name: "Durable Object",
-    call: callerOf("Durable Object"),
+    call: createCaller("Durable Object"),
     async takeBill() {
       const { requests, writtenRows, addedRows }: Usage = await object.call("takeUsage");
       const rows = writtenRows + addedRows;
       return { requests, rows, dollars: objectPrice(requests, rows) };
     },
   };
-  return { sides: [redis, object], [Symbol.asyncDispose]: () => running.stop() };
+  return { backends: [redis, object], [Symbol.asyncDispose]: () => workerd.stop() };
 }
 
 /** Records the average cost per call. */
-export function addBill(add: Add, bill: Bill, calls: number): void {
+export function addBill(add: AddMetric, bill: Bill, calls: number): void {
   const { requests, commands = Number.NaN, rows = Number.NaN, dollars } = bill;
   add("requests", "requests", requests / calls);
   add("$ per million", "$", (dollars / calls) * 1_000_000);

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
 import { type Bench, createMeasurements } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
-import { objectCounts, objectCountTable } from "./counts.ts";
-import { objectGrants, objectHandover } from "./handover.ts";
+import { measureObjectCounts, objectCountTable } from "./counts.ts";
+import { measureObjectGrants, measureObjectHandover } from "./handover.ts";
 
 let network: Network;
 beforeAll(async () => {
@@ -17,7 +17,7 @@ const read = (page: string) => readFile(new URL(`../../../docs/${page}`, import.
 
 it("a Durable Object lock takes two requests and costs at most a quarter of Upstash's price, as documented", async () => {
   const bench = newBench();
-  await objectCounts(bench);
+  await measureObjectCounts(bench);
   const rows = bench.measurements.rows();
   const valueIn = (scenario: string, metric: string, peer = "Durable Object") =>
     rows.find((row) => row.scenario === scenario && row.metric === metric && row.peer === peer)?.median ??
@@ -37,8 +37,8 @@ it("a Durable Object lock takes two requests and costs at most a quarter of Upst
 
 it("the benchmark measures lock handover time and grants per second for Redis and a Durable Object", async () => {
   const bench = newBench();
-  await objectHandover(bench, 4, 3);
-  await objectGrants(bench, [2], 100);
+  await measureObjectHandover(bench, 4, 3);
+  await measureObjectGrants(bench, [2], 100);
   const timed = bench.measurements.rows().filter(({ unit }) => unit === "×" || unit === "per second");
   expect(timed.map(({ peer }) => peer)).toEqual(["Redis", "Durable Object", "Redis", "Durable Object"]);
   for (const row of timed) expect(row.median, `${row.peer}: ${row.metric}`).toBeGreaterThan(0);

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, begin, newName, type Row } from "../bench.ts";
+import { type Bench, beginMeasurement, newName, type Row } from "../bench.ts";
 import type { Network } from "../network.ts";
-import { cell, grid, section } from "../table.ts";
+import { formatCell, formatSection, pivotTable } from "../table.ts";
 import { bundleLibraries, type EdgeWorker, startEdgeWorker } from "./edge-worker.ts";
-import type { Timing, Use } from "./workers/worker.ts";
+import type { Operation, Timing } from "./workers/worker.ts";
 
 const SAMPLES = 7;
-const SAMPLES_OF_CROWDS = 3;
-const CHANGERS = 20;
+const CONTENDED_SAMPLES = 3;
+const UPDATERS = 20;
 const WAITERS = 30;
 /** Long enough for all waiters to arrive while the `once` callback runs. */
 const COMPUTE_MS = 800;
@@ -22,44 +22,45 @@ interface Scenario {
   run(worker: EdgeWorker, name: string, network: Network): Promise<number>;
 }
 
-function oneCall(use: Use): Scenario["run"] {
+function singleCall(operation: Operation): Scenario["run"] {
   return async (worker, name) => {
-    const { startedAt, answeredAt } = await worker.call(use, name);
+    const { startedAt, answeredAt } = await worker.call(operation, name);
     return answeredAt - startedAt;
   };
 }
 
-const atOnce = (count: number, call: () => Promise<Timing>) =>
+const runConcurrently = (count: number, call: () => Promise<Timing>) =>
   Promise.all(Array.from({ length: count }, call));
-const lastAnswerAt = (timings: readonly Timing[]) => Math.max(...timings.map(({ answeredAt }) => answeredAt));
+const lastResponseAt = (timings: readonly Timing[]) =>
+  Math.max(...timings.map(({ answeredAt }) => answeredAt));
 
 const SCENARIOS: readonly Scenario[] = [
-  { title: "a free lock around work", run: oneCall("locked") },
-  { title: "read, change and write", run: oneCall("update") },
+  { title: "a free lock around work", run: singleCall("locked") },
+  { title: "read, change and write", run: singleCall("update") },
   {
-    title: `the same by ${CHANGERS} at once, each change`,
-    calls: CHANGERS,
+    title: `the same by ${UPDATERS} at once, each change`,
+    calls: UPDATERS,
     async run(worker, key, network) {
-      const timings = await atOnce(CHANGERS, () => worker.call("update", key));
+      const timings = await runConcurrently(UPDATERS, () => worker.call("update", key));
       const value = await network.call("command", "GET", key);
-      if (value !== String(CHANGERS)) throw new Error(`${CHANGERS} increments gave ${value}`);
-      return (lastAnswerAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / CHANGERS;
+      if (value !== String(UPDATERS)) throw new Error(`${UPDATERS} increments gave ${value}`);
+      return (lastResponseAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / UPDATERS;
     },
   },
-  { title: "once, the first call", run: oneCall("once") },
+  { title: "once, the first call", run: singleCall("once") },
   {
     title: "once, a repetition",
     prepare: (worker, key) => worker.call("once", key),
-    run: oneCall("once"),
+    run: singleCall("once"),
   },
   {
     title: `once, until the last of ${WAITERS} has the result`,
     calls: WAITERS + 1,
     async run(worker, key) {
-      const timings = await atOnce(WAITERS + 1, () => worker.call("once", key, COMPUTE_MS));
+      const timings = await runConcurrently(WAITERS + 1, () => worker.call("once", key, COMPUTE_MS));
       const [computedAt, ...others] = timings.flatMap((timing) => timing.computedAt ?? []);
       if (computedAt === undefined || others.length > 0) throw new Error("the function did not run once");
-      return lastAnswerAt(timings) - computedAt;
+      return lastResponseAt(timings) - computedAt;
     },
   },
 ];
@@ -70,7 +71,7 @@ async function measure(
   network: Network,
   { calls = 1, prepare, run }: Omit<Scenario, "title">,
 ) {
-  const names = Array.from({ length: calls === 1 ? SAMPLES : SAMPLES_OF_CROWDS }, newName);
+  const names = Array.from({ length: calls === 1 ? SAMPLES : CONTENDED_SAMPLES }, newName);
   for (const name of names) await prepare?.(worker, name);
   await awaitBackground(worker);
   await network.call("resetMeter");
@@ -80,8 +81,8 @@ async function measure(
     await awaitBackground(worker);
   }
   const { requests, billedCommands } = await network.call("meter");
-  const allCalls = calls * names.length;
-  return { ms: Math.min(...times), requests: requests / allCalls, billed: billedCommands / allCalls };
+  const totalCalls = calls * names.length;
+  return { ms: Math.min(...times), requests: requests / totalCalls, billed: billedCommands / totalCalls };
 }
 
 async function awaitBackground(worker: EdgeWorker): Promise<void> {
@@ -95,15 +96,15 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
     await using worker = await startEdgeWorker(network, library);
     // Warm up: load scripts, open connections, and compile code.
     await network.call("setRtt", 0);
-    for (const use of ["locked", "update", "once"] as const)
-      await measure(worker, network, { run: oneCall(use) });
-    await atOnce(WAITERS, () => worker.call("update", "bench:warm"));
+    for (const operation of ["locked", "update", "once"] as const)
+      await measure(worker, network, { run: singleCall(operation) });
+    await runConcurrently(WAITERS, () => worker.call("update", "bench:warm"));
 
     for (const rttMs of rttsMs) {
       await network.call("setRtt", rttMs);
-      const ping = await measure(worker, network, { run: oneCall("ping") });
+      const ping = await measure(worker, network, { run: singleCall("ping") });
       for (const scenario of SCENARIOS) {
-        const add = begin(bench, scenario.title, library.name, rttMs);
+        const add = beginMeasurement(bench, scenario.title, library.name, rttMs);
         const { ms, requests, billed } = await measure(worker, network, scenario);
         add("round trips", "×", ms / ping.ms);
         add("requests", "requests", requests);
@@ -116,14 +117,14 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
 /** One table per round-trip time, with a row per scenario and a column per library. */
 export function roundTripTables(rows: readonly Row[]): string {
   return [...Map.groupBy(rows, ({ rttMs }) => rttMs)]
-    .map(([rttMs, own]) =>
-      section(
+    .map(([rttMs, groupRows]) =>
+      formatSection(
         `round trips / requests / billed commands, RTT ${rttMs} ms`,
-        grid(
-          own,
+        pivotTable(
+          groupRows,
           ({ scenario }) => scenario,
           ({ peer }) => peer,
-          (metrics) => metrics.map(cell).join(" / "),
+          (metrics) => metrics.map(formatCell).join(" / "),
         ),
       ),
     )

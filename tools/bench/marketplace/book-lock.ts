@@ -5,20 +5,20 @@ import type { Redis } from "ioredis";
 /** Much longer than any trade, so that no lease expires. */
 export const TTL_MS = 10_000;
 /** The book's polling interval. */
-const PAUSE_MS = 1;
+const POLL_MS = 1;
 const COMPARE_AND_DELETE = `if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end return 0`;
 
-export type Locked = <T>(name: string, work: () => Promise<T>) => Promise<T>;
+export type WithLock = <T>(name: string, fn: () => Promise<T>) => Promise<T>;
 
 /** The lock from "Redis in Action" (6.2). It retries SET NX until it succeeds, and releases with compare-and-delete. */
-export async function bookLock(redis: Redis): Promise<Locked> {
+export async function createBookLock(redis: Redis): Promise<WithLock> {
   const digest = (await redis.script("LOAD", COMPARE_AND_DELETE)) as string;
-  return async (name, work) => {
+  return async (name, fn) => {
     const key = `lock:${name}`;
     const id = randomUUID();
-    while ((await redis.set(key, id, "PX", TTL_MS, "NX")) === null) await sleep(PAUSE_MS);
+    while ((await redis.set(key, id, "PX", TTL_MS, "NX")) === null) await sleep(POLL_MS);
     try {
-      return await work();
+      return await fn();
     } finally {
       await redis.evalsha(digest, 1, key, id);
     }

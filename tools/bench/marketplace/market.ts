@@ -6,11 +6,11 @@ import type { RedisCommand, TransactionFunction } from "../../../packages/sdk/co
 
 const PRICE = 97;
 /** More than anyone can spend in a run. */
-export const FUNDS = 1_000_000_000;
+export const INITIAL_FUNDS = 1_000_000_000;
 
-export const MARKET = "market:";
-export const inventoryOf = (user: string) => `inventory:${user}`;
-export const accountOf = (user: string) => `users:${user}`;
+export const MARKET_KEY = "market:";
+export const inventoryKey = (user: string) => `inventory:${user}`;
+export const accountKey = (user: string) => `users:${user}`;
 
 /** An item's name contains its seller, who receives the money. */
 export const newItem = (seller: string, number: number) => `${seller}.${number}`;
@@ -24,16 +24,16 @@ export interface Trades {
 }
 
 /** Unprotected trades that read and write in separate steps. */
-export function trades(redis: Redis): Trades {
+export function unprotectedTrades(redis: Redis): Trades {
   return {
     async list(item) {
-      const inventory = inventoryOf(sellerOf(item));
+      const inventory = inventoryKey(sellerOf(item));
       if ((await redis.sismember(inventory, item)) === 0) return false;
-      return committed(await putOnMarket(redis, inventory, item));
+      return isCommitted(await putOnMarket(redis, inventory, item));
     },
     async buy(buyer, item) {
-      const seen = await redis.pipeline().zscore(MARKET, item).hget(accountOf(buyer), "funds").exec();
-      return isAffordable(seen) && committed(await handOver(redis, buyer, item));
+      const replies = await redis.pipeline().zscore(MARKET_KEY, item).hget(accountKey(buyer), "funds").exec();
+      return isAffordable(replies) && isCommitted(await transferItem(redis, buyer, item));
     },
   };
 }
@@ -42,20 +42,20 @@ export function trades(redis: Redis): Trades {
 export function watchedTrades(redis: Redis): Trades {
   return {
     async list(item) {
-      const inventory = inventoryOf(sellerOf(item));
+      const inventory = inventoryKey(sellerOf(item));
       for (;;) {
-        const seen = await redis.pipeline().watch(inventory).sismember(inventory, item).exec();
-        if (seen?.[1]?.[1] !== 1) return unwatched(redis);
-        if (committed(await putOnMarket(redis, inventory, item))) return true;
+        const replies = await redis.pipeline().watch(inventory).sismember(inventory, item).exec();
+        if (replies?.[1]?.[1] !== 1) return abortWatch(redis);
+        if (isCommitted(await putOnMarket(redis, inventory, item))) return true;
       }
     },
     async buy(buyer, item) {
-      const account = accountOf(buyer);
+      const account = accountKey(buyer);
       for (;;) {
-        const pipeline = redis.pipeline().watch(MARKET, account);
-        const seen = await pipeline.zscore(MARKET, item).hget(account, "funds").exec();
-        if (!isAffordable(seen?.slice(1))) return unwatched(redis);
-        if (committed(await handOver(redis, buyer, item))) return true;
+        const pipeline = redis.pipeline().watch(MARKET_KEY, account);
+        const replies = await pipeline.zscore(MARKET_KEY, item).hget(account, "funds").exec();
+        if (!isAffordable(replies?.slice(1))) return abortWatch(redis);
+        if (isCommitted(await transferItem(redis, buyer, item))) return true;
       }
     },
   };
@@ -72,11 +72,11 @@ export type Transact = (
 export function transactedTrades(transact: Transact): Trades {
   return {
     async list(item) {
-      const inventory = inventoryOf(sellerOf(item));
+      const inventory = inventoryKey(sellerOf(item));
       const { written } = await transact(item, [["SISMEMBER", inventory, item]], ([isOwned]) => {
         if (isOwned !== 1) return undefined;
         return [
-          ["ZADD", MARKET, PRICE, item],
+          ["ZADD", MARKET_KEY, PRICE, item],
           ["SREM", inventory, item],
         ];
       });
@@ -84,16 +84,16 @@ export function transactedTrades(transact: Transact): Trades {
     },
     async buy(buyer, item) {
       const reads: RedisCommand[] = [
-        ["ZSCORE", MARKET, item],
-        ["HGET", accountOf(buyer), "funds"],
+        ["ZSCORE", MARKET_KEY, item],
+        ["HGET", accountKey(buyer), "funds"],
       ];
       const { written } = await transact(item, reads, ([price, funds]) => {
         if (price === null || Number(price) > Number(funds)) return undefined;
         return [
-          ["HINCRBY", accountOf(sellerOf(item)), "funds", PRICE],
-          ["HINCRBY", accountOf(buyer), "funds", -PRICE],
-          ["SADD", inventoryOf(buyer), item],
-          ["ZREM", MARKET, item],
+          ["HINCRBY", accountKey(sellerOf(item)), "funds", PRICE],
+          ["HINCRBY", accountKey(buyer), "funds", -PRICE],
+          ["SADD", inventoryKey(buyer), item],
+          ["ZREM", MARKET_KEY, item],
         ];
       });
       return written;
@@ -103,39 +103,39 @@ export function transactedTrades(transact: Transact): Trades {
 
 type Replies = [error: Error | null, result: unknown][] | null | undefined;
 
-function isAffordable(seen: Replies): boolean {
-  const [price, funds] = (seen ?? []).map(([, result]) => result);
+function isAffordable(replies: Replies): boolean {
+  const [price, funds] = (replies ?? []).map(([, result]) => result);
   return typeof price === "string" && Number(price) <= Number(funds);
 }
 
 function putOnMarket(redis: Redis, inventory: string, item: string): Promise<Replies> {
-  return redis.multi().zadd(MARKET, PRICE, item).srem(inventory, item).exec();
+  return redis.multi().zadd(MARKET_KEY, PRICE, item).srem(inventory, item).exec();
 }
 
-function handOver(redis: Redis, buyer: string, item: string): Promise<Replies> {
+function transferItem(redis: Redis, buyer: string, item: string): Promise<Replies> {
   return redis
     .multi()
-    .hincrby(accountOf(sellerOf(item)), "funds", PRICE)
-    .hincrby(accountOf(buyer), "funds", -PRICE)
-    .sadd(inventoryOf(buyer), item)
-    .zrem(MARKET, item)
+    .hincrby(accountKey(sellerOf(item)), "funds", PRICE)
+    .hincrby(accountKey(buyer), "funds", -PRICE)
+    .sadd(inventoryKey(buyer), item)
+    .zrem(MARKET_KEY, item)
     .exec();
 }
 
 /** A transaction returns null if a watched key changed. */
-function committed(replies: Replies): boolean {
-  const failed = replies?.find(([error]) => error)?.[0];
-  if (failed) throw failed;
+function isCommitted(replies: Replies): boolean {
+  const firstError = replies?.find(([error]) => error)?.[0];
+  if (firstError) throw firstError;
   return Boolean(replies);
 }
 
-async function unwatched(redis: Redis): Promise<false> {
+async function abortWatch(redis: Redis): Promise<false> {
   await redis.unwatch();
   return false;
 }
 
 /** The number of trades that each user reports. */
-interface Books {
+interface TradeCounts {
   readonly sellers: ReadonlyMap<string, number>;
   readonly buyers: ReadonlyMap<string, number>;
 }
@@ -145,25 +145,25 @@ interface Books {
  *
  * @throws Error if an item was sold twice or lost, or if money appeared or disappeared.
  */
-export async function audit(redis: Redis, { sellers, buyers }: Books): Promise<void> {
+export async function audit(redis: Redis, { sellers, buyers }: TradeCounts): Promise<void> {
   const sum = (values: Iterable<number>) => [...values].reduce((total, value) => total + value, 0);
-  const funds = async (user: string) => Number(await redis.hget(accountOf(user), "funds"));
+  const funds = async (user: string) => Number(await redis.hget(accountKey(user), "funds"));
   const [listed, bought] = [sum(sellers.values()), sum(buyers.values())];
 
-  const onMarket = await redis.zcard(MARKET);
+  const onMarket = await redis.zcard(MARKET_KEY);
   if (onMarket + bought !== listed)
     throw new Error(
       `${listed} items were listed: ${bought} purchases, and ${onMarket} are still on the market`,
     );
-  const owned = await redis.sunion([...buyers.keys()].map(inventoryOf));
+  const owned = await redis.sunion([...buyers.keys()].map(inventoryKey));
   if (owned.length !== bought)
     throw new Error(`${bought} purchases of ${owned.length} items: some were sold twice`);
   for (const [buyer, purchases] of buyers) {
-    const left = await funds(buyer);
-    if (left !== FUNDS - purchases * PRICE)
-      throw new Error(`${buyer} has ${left} after ${purchases} purchases for ${PRICE} each`);
+    const balance = await funds(buyer);
+    if (balance !== INITIAL_FUNDS - purchases * PRICE)
+      throw new Error(`${buyer} has ${balance} after ${purchases} purchases for ${PRICE} each`);
   }
-  const earned = sum(await Promise.all([...sellers.keys()].map(funds))) - sellers.size * FUNDS;
+  const earned = sum(await Promise.all([...sellers.keys()].map(funds))) - sellers.size * INITIAL_FUNDS;
   if (earned !== bought * PRICE)
     throw new Error(`sellers earned ${earned} by ${bought} purchases for ${PRICE} each`);
 }

@@ -4,8 +4,16 @@ import { redisServerPath, startRedisServer } from "../../../packages/dev/testing
 import { createMeasurements } from "../bench.ts";
 import { startNetwork } from "../network.ts";
 import { tablesWithSpread } from "../table.ts";
-import { GUARDS } from "./guards.ts";
-import { accountOf, audit, FUNDS, inventoryOf, MARKET, newItem, trades } from "./market.ts";
+import { STRATEGIES } from "./guards.ts";
+import {
+  accountKey,
+  audit,
+  INITIAL_FUNDS,
+  inventoryKey,
+  MARKET_KEY,
+  newItem,
+  unprotectedTrades,
+} from "./market.ts";
 import { marketplace } from "./marketplace.ts";
 
 describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace benchmark", () => {
@@ -15,7 +23,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace 
     const bench = { network, measurements, runs: 1, progress: () => {} };
     await marketplace(bench, [{ sellers: 2, buyers: 1 }], 4, 200);
     const rows = measurements.rows();
-    for (const guard of Object.keys(GUARDS)) {
+    for (const guard of Object.keys(STRATEGIES)) {
       const listings = rows.find((row) => row.peer === guard && row.metric === "listings");
       expect(listings?.median, guard).toBeGreaterThanOrEqual(0);
       expect(tablesWithSpread(rows)).toContain(`| ${guard}`);
@@ -27,9 +35,9 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace 
     const redis = new Redis({ port: server.port, host: "127.0.0.1" });
     try {
       const item = newItem("ann", 0);
-      for (const user of ["ann", "bob", "cleo"]) await redis.hset(accountOf(user), "funds", FUNDS);
-      await redis.sadd(inventoryOf("ann"), item);
-      const { list, buy } = trades(redis);
+      for (const user of ["ann", "bob", "cleo"]) await redis.hset(accountKey(user), "funds", INITIAL_FUNDS);
+      await redis.sadd(inventoryKey("ann"), item);
+      const { list, buy } = unprotectedTrades(redis);
       expect(await list(item)).toBe(true);
       expect(await list(item)).toBe(false);
       const books = (bob: number, cleo: number) => ({
@@ -41,7 +49,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace 
       await audit(redis, books(1, 0));
 
       // Simulate the race without a lock: cleo read the market before bob paid.
-      await redis.zadd(MARKET, 97, item);
+      await redis.zadd(MARKET_KEY, 97, item);
       expect(await buy("cleo", item)).toBe(true);
       await expect(audit(redis, books(1, 1))).rejects.toThrow("1 items were listed: 2 purchases");
     } finally {

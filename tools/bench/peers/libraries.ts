@@ -5,33 +5,33 @@ import { redisStore } from "@verrou/core/drivers/redis";
 import { Mutex } from "redis-semaphore";
 import Redlock from "redlock";
 import { createLock, IoredisAdapter } from "redlock-universal";
-import { type CountedRedis, type Peer, type PeerClient, redisAt, withVersion } from "./peer.ts";
+import { type CountedRedis, createRedis, type Peer, type PeerClient, withVersion } from "./peer.ts";
 
 type Client = Pick<PeerClient, "acquire"> & Partial<PeerClient>;
 
 /** Wraps a library that connects directly to Redis. */
-function overTcp(
+function tcpPeer(
   library: Parameters<typeof withVersion>[0],
-  clientOf: (redis: CountedRedis, pttl: (key: string) => Promise<number>) => Client,
+  createClient: (redis: CountedRedis, pttl: (key: string) => Promise<number>) => Client,
 ): Peer {
   return {
     name: withVersion(library),
     tcp: true,
     async connect({ tcpPort, call }) {
       if (tcpPort === undefined) throw new Error("this engine cannot be reached over TCP");
-      const redis = redisAt(tcpPort);
+      const redis = createRedis(tcpPort);
       await redis.connect();
       return {
-        sent: () => redis.sentCommands,
+        commandCount: () => redis.sentCommands,
         close: async () => redis.disconnect(),
-        ...clientOf(redis, async (key) => Number(await call("command", "PTTL", key))),
+        ...createClient(redis, async (key) => Number(await call("command", "PTTL", key))),
       };
     },
   };
 }
 
-export const redisSemaphore: Peer = overTcp("redis-semaphore", (redis, pttl) => {
-  const kept: Mutex[] = [];
+export const redisSemaphore: Peer = tcpPeer("redis-semaphore", (redis, pttl) => {
+  const heldMutexes: Mutex[] = [];
   return {
     async acquire(name, ttlMs) {
       const mutex = new Mutex(redis, name, {
@@ -41,38 +41,38 @@ export const redisSemaphore: Peer = overTcp("redis-semaphore", (redis, pttl) => 
       await mutex.acquire();
       return { release: () => mutex.release() };
     },
-    async keep(name, ttlMs, onLost) {
+    async holdAndRenew(name, ttlMs, onLost) {
       const mutex = new Mutex(redis, name, { lockTimeout: ttlMs, onLockLost: onLost });
-      kept.push(mutex);
+      heldMutexes.push(mutex);
       await mutex.acquire();
     },
-    leftMs: (name) => pttl(`mutex:${name}`),
+    remainingMs: (name) => pttl(`mutex:${name}`),
     async close() {
       // Renewing on a closed connection would cause an unhandled rejection.
-      for (const mutex of kept) mutex.stopRefresh();
+      for (const mutex of heldMutexes) mutex.stopRefresh();
       redis.disconnect();
     },
   };
 });
 
 /** Resolves when `using` starts its callback, which runs until the lock is lost. */
-function whileHeld(
-  using: (work: (signal: AbortSignal) => Promise<void>) => Promise<unknown>,
+function holdUntilLost(
+  using: (callback: (signal: AbortSignal) => Promise<void>) => Promise<unknown>,
   onLost: () => void,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
-    const work = async (signal: AbortSignal) => {
+    const callback = async (signal: AbortSignal) => {
       resolve();
-      await new Promise((lost) => signal.addEventListener("abort", lost));
+      await new Promise((resolveLost) => signal.addEventListener("abort", resolveLost));
       onLost();
     };
     // Releasing fails on an unresponsive server, but that isn't measured here.
-    using(work).catch(reject);
+    using(callback).catch(reject);
   });
 }
 
 /** Configured to retry indefinitely instead of the default ten times. */
-export const redlock: Peer = overTcp("redlock", (redis, pttl) => {
+export const redlock: Peer = tcpPeer("redlock", (redis, pttl) => {
   const client = new Redlock([redis], { retryCount: -1 });
   // Redlock emits an error event whenever the lock is already held.
   client.on("error", () => {});
@@ -81,13 +81,14 @@ export const redlock: Peer = overTcp("redlock", (redis, pttl) => {
       const lock = await client.acquire([name], ttlMs);
       return { release: () => lock.release() };
     },
-    keep: (name, ttlMs, onLost) => whileHeld((work) => client.using([name], ttlMs, work), onLost),
-    leftMs: pttl,
+    holdAndRenew: (name, ttlMs, onLost) =>
+      holdUntilLost((callback) => client.using([name], ttlMs, callback), onLost),
+    remainingMs: pttl,
   };
 });
 
 /** Configured to retry indefinitely, with its default delay. */
-export const redlockUniversal: Peer = overTcp("redlock-universal", (redis, pttl) => {
+export const redlockUniversal: Peer = tcpPeer("redlock-universal", (redis, pttl) => {
   const adapter = new IoredisAdapter(redis);
   return {
     async acquire(key, ttl) {
@@ -95,13 +96,14 @@ export const redlockUniversal: Peer = overTcp("redlock-universal", (redis, pttl)
       const handle = await lock.acquire();
       return { release: () => lock.release(handle) };
     },
-    keep: (key, ttl, onLost) => whileHeld((work) => createLock({ adapter, key, ttl }).using(work), onLost),
-    leftMs: pttl,
+    holdAndRenew: (key, ttl, onLost) =>
+      holdUntilLost((callback) => createLock({ adapter, key, ttl }).using(callback), onLost),
+    remainingMs: pttl,
   };
 });
 
 /** Verrou doesn't renew locks, so it never reports a loss. */
-export const verrou: Peer = overTcp("@verrou/core", (redis) => {
+export const verrou: Peer = tcpPeer("@verrou/core", (redis) => {
   const driver = redisStore({ connection: redis as never });
   const locks = new Verrou({ default: "redis", stores: { redis: { driver } } });
   return {
@@ -125,12 +127,12 @@ export function upstashLock(delayMs: number = DEFAULT_DELAY_MS): Peer {
       // The same class at runtime, but each module system declares its own type.
       const redis = new Redis({ url, token, enableTelemetry: false }) as unknown as LockCreateConfig["redis"];
       return {
-        async acquire(name, ttlMs, mark) {
+        async acquire(name, ttlMs, marker) {
           const lock = new Lock({ id: name, redis, lease: ttlMs, retry });
-          if (!(await lock.acquire({ uuid: mark }))) throw new Error("@upstash/lock did not get the lock");
+          if (!(await lock.acquire({ uuid: marker }))) throw new Error("@upstash/lock did not get the lock");
           return { release: () => lock.release() };
         },
-        sent: () => 0,
+        commandCount: () => 0,
         close: async () => {},
       };
     },

@@ -14,21 +14,21 @@ export interface Peer {
 }
 
 export interface PeerClient {
-  /** Waits for the lock. Libraries that support it include `mark` to identify their requests. */
-  acquire(name: string, ttlMs: number, mark: string): Promise<Held>;
+  /** Waits for the lock. Libraries that support it include `marker` to identify their requests. */
+  acquire(name: string, ttlMs: number, marker: string): Promise<HeldLock>;
   /**
    * Resolves once the lock is acquired, then keeps renewing until the library reports it lost. Undefined if the library
    * never reports losses.
    */
-  keep?(name: string, ttlMs: number, onLost: () => void): Promise<void>;
+  holdAndRenew?(name: string, ttlMs: number, onLost: () => void): Promise<void>;
   /** The remaining TTL on the server, in milliseconds. */
-  leftMs?(name: string): Promise<number>;
+  remainingMs?(name: string): Promise<number>;
   /** Commands sent over TCP so far. The gateway counts requests over HTTP. */
-  sent(): number;
+  commandCount(): number;
   close(): Promise<void>;
 }
 
-export interface Held {
+export interface HeldLock {
   release(): Promise<unknown>;
 }
 
@@ -48,7 +48,7 @@ export class CountedRedis extends Redis {
 }
 
 /** Creates a client without connecting. */
-export function redisAt(port: number): CountedRedis {
+export function createRedis(port: number): CountedRedis {
   const redis = new CountedRedis({
     port,
     host: "127.0.0.1",
@@ -62,37 +62,41 @@ export function redisAt(port: number): CountedRedis {
 }
 
 /** The default: waiters are notified. */
-export const holdfast: Peer = peer("holdfast", (store) => store);
+export const holdfast: Peer = holdfastPeer("holdfast", (store) => store);
 
 /** Uses leases no longer than `claimMs`, so waiters don't need to confirm them. */
-export const holdfastShort: Peer = peer("holdfast (short leases)", (store) => store, 2000);
+export const holdfastShortLeases: Peer = holdfastPeer("holdfast (short leases)", (store) => store, 2000);
 
 /** Uses a store that can't stream, so waiters poll. */
-export const holdfastPolling: Peer = peer("holdfast (polling)", (store) => ({ run: store.run }));
+export const holdfastPolling: Peer = holdfastPeer("holdfast (polling)", (store) => ({ run: store.run }));
 
-function peer(name: string, as: (store: Store) => Store, maxTtlMs = Number.POSITIVE_INFINITY): Peer {
+function holdfastPeer(
+  name: string,
+  wrapStore: (store: Store) => Store,
+  maxTtlMs = Number.POSITIVE_INFINITY,
+): Peer {
   return {
     name,
     async connect({ url, token }) {
-      const locks = createLocks({ store: as(restStore({ url, token })) });
+      const locks = createLocks({ store: wrapStore(restStore({ url, token })) });
       return {
-        async acquire(name, ttlMs, mark) {
+        async acquire(name, ttlMs, marker) {
           const lease = await locks.acquire(name, {
             ttlMs: Math.min(ttlMs, maxTtlMs),
             waitMs: Number.POSITIVE_INFINITY,
-            attemptId: mark,
+            attemptId: marker,
           });
           return { release: () => lease.release() };
         },
-        async keep(name, ttlMs, onLost) {
+        async holdAndRenew(name, ttlMs, onLost) {
           const lease = await locks.acquire(name, { ttlMs, renew: true });
           lease.signal.addEventListener("abort", onLost, { once: true });
         },
-        async leftMs(name) {
+        async remainingMs(name) {
           const [holder] = (await locks.inspect(name)).holders;
           return holder ? holder.expiresAt - Date.now() : 0;
         },
-        sent: () => 0,
+        commandCount: () => 0,
         close: async () => {},
       };
     },

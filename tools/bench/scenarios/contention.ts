@@ -1,5 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, compare, MARKS, newMark, newName, quantile, timed } from "../bench.ts";
+import {
+  type Bench,
+  comparePeers,
+  MARKER_PATTERN,
+  measureMs,
+  newMarker,
+  newName,
+  quantile,
+} from "../bench.ts";
 import type { Network } from "../network.ts";
 import type { Peer, PeerClient } from "../peers/peer.ts";
 
@@ -26,36 +34,36 @@ export async function contention(
 ): Promise<void> {
   const { network } = bench;
   const count = scenario.clients === "one" ? 1 : scenario.waiters;
-  await compare(bench, title(scenario), { rttMs, count }, peers, async (clients, add, peer) => {
+  await comparePeers(bench, title(scenario), { rttMs, count }, peers, async (clients, add, peer) => {
     // Warm up: open connections and load scripts.
-    for (const client of clients) await (await client.acquire(newName(), 5000, newMark())).release();
-    const bareMs = await bareRoundTripMs(network);
-    const marks = Array.from({ length: scenario.waiters }, newMark);
-    const sent = () => clients.reduce((sum, client) => sum + client.sent(), 0);
-    const sentBefore = sent();
+    for (const client of clients) await (await client.acquire(newName(), 5000, newMarker())).release();
+    const baselineMs = await baselineRoundTripMs(network);
+    const markers = Array.from({ length: scenario.waiters }, newMarker);
+    const commandCount = () => clients.reduce((sum, client) => sum + client.commandCount(), 0);
+    const commandsBefore = commandCount();
     await network.call("resetMeter");
-    await network.call("watchArrivals", MARKS);
-    const result = await contend(clients, newName(), marks, scenario);
+    await network.call("watchArrivals", MARKER_PATTERN);
+    const result = await contend(clients, newName(), markers, scenario);
     const { requests, billedCommands } = await network.call("meter");
     const arrivals = await network.call("arrivals");
     await network.call("heal");
 
     const grants = result.granted.length;
     // On one TCP connection, commands arrive in the order they were sent.
-    const arrived = arrivals.length === grants ? arrivals : marks;
-    add("requests per grant", "requests", (peer.tcp ? sent() - sentBefore : requests) / grants);
+    const arrivalOrder = arrivals.length === grants ? arrivals : markers;
+    add("requests per grant", "requests", (peer.tcp ? commandCount() - commandsBefore : requests) / grants);
     add("billed per grant", "commands", billedCommands / grants);
-    add("round trips per handover", "×", result.gapMs / bareMs);
-    add("order inversions", "%", inversions(arrived, result.granted));
+    add("round trips per handover", "×", result.gapMs / baselineMs);
+    add("order inversions", "%", inversionPercent(arrivalOrder, result.granted));
     add("overlaps", "count", result.overlaps);
   });
 }
 
 /** The median latency of a no-op request. */
-async function bareRoundTripMs({ url, token }: Network): Promise<number> {
+async function baselineRoundTripMs({ url, token }: Network): Promise<number> {
   const ping = { method: "POST", headers: { authorization: `Bearer ${token}` }, body: '["PING"]' };
   const times: number[] = [];
-  for (let i = 0; i < 7; i++) times.push(await timed(async () => (await fetch(url, ping)).text()));
+  for (let i = 0; i < 7; i++) times.push(await measureMs(async () => (await fetch(url, ping)).text()));
   return quantile(times, 0.5);
 }
 
@@ -68,35 +76,35 @@ const TTL_MS = 10_000;
 async function contend(
   clients: readonly PeerClient[],
   name: string,
-  marks: readonly string[],
+  markers: readonly string[],
   { holdMs, spacingMs }: ContentionScenario,
 ) {
   const granted: string[] = [];
-  const visits: { askedAt: number; grantedAt: number; releasedAt: number }[] = [];
-  let inside = 0;
+  const holds: { requestedAt: number; grantedAt: number; releasedAt: number }[] = [];
+  let activeHolders = 0;
   let overlaps = 0;
   const startedAt = performance.now();
 
   await Promise.all(
-    marks.map(async (mark, i) => {
+    markers.map(async (marker, i) => {
       if (spacingMs > 0) await sleep(Math.max(0, startedAt + i * spacingMs - performance.now()));
       const client = clients[i % clients.length] as PeerClient;
-      const askedAt = performance.now();
-      const held = await client.acquire(name, TTL_MS, mark);
-      const visit = { askedAt, grantedAt: performance.now(), releasedAt: 0 };
-      granted.push(mark);
-      visits.push(visit);
-      if (inside++ > 0) overlaps++;
+      const requestedAt = performance.now();
+      const held = await client.acquire(name, TTL_MS, marker);
+      const hold = { requestedAt, grantedAt: performance.now(), releasedAt: 0 };
+      granted.push(marker);
+      holds.push(hold);
+      if (activeHolders++ > 0) overlaps++;
       await sleep(holdMs);
-      inside--;
-      visit.releasedAt = performance.now();
+      activeHolders--;
+      hold.releasedAt = performance.now();
       await held.release();
     }),
   );
 
-  const gaps = visits.flatMap((visit, i) => {
-    const next = visits[i + 1];
-    return next && next.askedAt < visit.releasedAt ? [next.grantedAt - visit.releasedAt] : [];
+  const gaps = holds.flatMap((hold, i) => {
+    const next = holds[i + 1];
+    return next && next.requestedAt < hold.releasedAt ? [next.grantedAt - hold.releasedAt] : [];
   });
   return {
     /** The median time from sending a release to the next grant. `NaN` if nobody waited. */
@@ -109,10 +117,11 @@ async function contend(
 }
 
 /** The percentage of waiter pairs that acquired the lock out of arrival order. */
-export function inversions(arrived: readonly string[], granted: readonly string[]): number {
-  const place = new Map(arrived.map((mark, i) => [mark, i]));
-  let turned = 0;
-  for (const [i, mark] of granted.entries())
-    for (const later of granted.slice(i + 1)) if ((place.get(later) ?? 0) < (place.get(mark) ?? 0)) turned++;
-  return (100 * turned) / ((granted.length * (granted.length - 1)) / 2);
+export function inversionPercent(arrivalOrder: readonly string[], granted: readonly string[]): number {
+  const positions = new Map(arrivalOrder.map((marker, i) => [marker, i]));
+  let invertedPairs = 0;
+  for (const [i, marker] of granted.entries())
+    for (const later of granted.slice(i + 1))
+      if ((positions.get(later) ?? 0) < (positions.get(marker) ?? 0)) invertedPairs++;
+  return (100 * invertedPairs) / ((granted.length * (granted.length - 1)) / 2);
 }

@@ -1,43 +1,46 @@
 import { type AcquireOptions, createGuard } from "../../../packages/sdk/core/index.ts";
 import { newName } from "../bench.ts";
-import { type Client, newNames, queueUp, type Work } from "../growth.ts";
+import { type Client, enqueueWaiters, newNames, type Workload } from "../growth.ts";
 
-interface Taken {
+interface Releasable {
   release(): Promise<unknown>;
 }
 
 interface Primitive {
   readonly name: string;
   /** Runs one complete, uncontended operation. */
-  alone(client: Client, name: string): Promise<unknown>;
+  runUncontended(client: Client, name: string): Promise<unknown>;
   /**
    * The contended case: `block` makes every `take` wait until it's released. Undefined if the primitive never waits.
    */
-  readonly contended?: (client: Client, name: string) => { take(): Promise<Taken>; block(): Promise<Taken> };
+  readonly contended?: (
+    client: Client,
+    name: string,
+  ) => { acquire(): Promise<Releasable>; block(): Promise<Releasable> };
 }
 
-type Take = (client: Client, name: string) => Promise<Taken>;
+type Acquire = (client: Client, name: string) => Promise<Releasable>;
 
-const WAITING: AcquireOptions = { waitMs: Number.POSITIVE_INFINITY };
+const WAIT_FOREVER: AcquireOptions = { waitMs: Number.POSITIVE_INFINITY };
 const PERMITS = 3;
 
-function lock(name: string, take: Take, block: Take = take): Primitive {
+function lockPrimitive(name: string, acquire: Acquire, block: Acquire = acquire): Primitive {
   return {
     name,
-    alone: async (client, name) => (await take(client, name)).release(),
-    contended: (client, name) => ({ take: () => take(client, name), block: () => block(client, name) }),
+    runUncontended: async (client, name) => (await acquire(client, name)).release(),
+    contended: (client, name) => ({ acquire: () => acquire(client, name), block: () => block(client, name) }),
   };
 }
 
-const write: Take = ({ locks }, name) => locks.readWrite(name).write.acquire(WAITING);
-const permits =
-  (weight: number): Take =>
+const acquireWrite: Acquire = ({ locks }, name) => locks.readWrite(name).write.acquire(WAIT_FOREVER);
+const acquirePermits =
+  (weight: number): Acquire =>
   ({ locks }, name) =>
-    locks.semaphore(name, { permits: PERMITS }).acquire({ ...WAITING, weight });
+    locks.semaphore(name, { permits: PERMITS }).acquire({ ...WAIT_FOREVER, weight });
 
 const latch: Primitive = {
   name: "latch of 1",
-  async alone({ locks }, name) {
+  async runUncontended({ locks }, name) {
     const latch = locks.latch(name, { count: 1 });
     await latch.countDown();
     await latch.wait();
@@ -46,8 +49,8 @@ const latch: Primitive = {
     // All waiters for one object share one stream.
     const latch = locks.latch(name, { count: 1 });
     return {
-      async take() {
-        await latch.wait(WAITING);
+      async acquire() {
+        await latch.wait(WAIT_FOREVER);
         return { release: async () => {} };
       },
       block: async () => ({ release: () => latch.countDown() }),
@@ -56,58 +59,60 @@ const latch: Primitive = {
 };
 
 const PRIMITIVES: readonly Primitive[] = [
-  lock("mutex", ({ locks }, name) => locks.acquire(name, WAITING)),
-  lock("read", ({ locks }, name) => locks.readWrite(name).read.acquire(WAITING), write),
-  lock("write", write),
-  lock(`semaphore, ${PERMITS} permits`, permits(1), permits(PERMITS)),
-  lock("acquireAll, 3 names", ({ locks }, name) =>
-    locks.acquireAll([`${name}:a`, `${name}:b`, `${name}:c`], WAITING),
+  lockPrimitive("mutex", ({ locks }, name) => locks.acquire(name, WAIT_FOREVER)),
+  lockPrimitive("read", ({ locks }, name) => locks.readWrite(name).read.acquire(WAIT_FOREVER), acquireWrite),
+  lockPrimitive("write", acquireWrite),
+  lockPrimitive(`semaphore, ${PERMITS} permits`, acquirePermits(1), acquirePermits(PERMITS)),
+  lockPrimitive("acquireAll, 3 names", ({ locks }, name) =>
+    locks.acquireAll([`${name}:a`, `${name}:b`, `${name}:c`], WAIT_FOREVER),
   ),
-  lock("election", async ({ locks }, name) => {
+  lockPrimitive("election", async ({ locks }, name) => {
     const leadership = await locks.election(name).campaign();
     return { release: () => leadership.resign() };
   }),
   latch,
   {
     name: "guarded set",
-    alone: ({ store }, name) => createGuard({ store }).set(name, "value", { fence: 1 }),
+    runUncontended: ({ store }, name) => createGuard({ store }).set(name, "value", { fence: 1 }),
   },
 ];
 
 /** Sequential, uncontended operations. */
-export const FREE: readonly Work[] = PRIMITIVES.map(({ name, alone }) => ({
+export const UNCONTENDED_WORKLOADS: readonly Workload[] = PRIMITIVES.map(({ name, runUncontended }) => ({
   what: `${name}, free`,
   async prepare(client, count) {
-    await alone(client, newName());
+    await runUncontended(client, newName());
     return {
       async run() {
-        for (const free of newNames(count)) await alone(client, free);
+        for (const lockName of newNames(count)) await runUncontended(client, lockName);
       },
     };
   },
 }));
 
 /** Clients wait for one lock and release it as soon as they acquire it. The first client blocks the others. */
-export const CONTENDED: readonly Work[] = PRIMITIVES.flatMap(({ name, alone, contended }) => {
-  if (!contended) return [];
-  const prepare: Work["prepare"] = async (client, count) => {
-    await alone(client, newName());
-    const { block, take } = contended(client, newName());
-    // Readers all acquire together, but a thousand releases can't be sent concurrently, so each lane sends one at a
-    // time.
-    const lanes: Promise<unknown>[] = [];
-    const once = async (lane: number) => {
-      const taken = await take();
-      lanes[lane] = Promise.resolve(lanes[lane]).then(() => taken.release());
-      await lanes[lane];
+export const CONTENDED_WORKLOADS: readonly Workload[] = PRIMITIVES.flatMap(
+  ({ name, runUncontended, contended }) => {
+    if (!contended) return [];
+    const prepare: Workload["prepare"] = async (client, count) => {
+      await runUncontended(client, newName());
+      const { block, acquire } = contended(client, newName());
+      // Readers all acquire together, but a thousand releases can't be sent concurrently, so each lane sends one at a
+      // time.
+      const releaseChains: Promise<unknown>[] = [];
+      const acquireAndRelease = async (index: number) => {
+        const lease = await acquire();
+        releaseChains[index] = Promise.resolve(releaseChains[index]).then(() => lease.release());
+        await releaseChains[index];
+      };
+      return {
+        async run() {
+          const blocker = await block();
+          const waiting = await enqueueWaiters(client, count - 1, acquireAndRelease);
+          await Promise.all([blocker.release(), ...waiting]);
+        },
+      };
     };
-    return {
-      async run() {
-        const blocker = await block();
-        const waiting = await queueUp(client, count - 1, once);
-        await Promise.all([blocker.release(), ...waiting]);
-      },
-    };
-  };
-  return [{ what: `${name}, with waiters`, prepare }];
-});
+    return [{ what: `${name}, with waiters`, prepare }];
+  },
+);

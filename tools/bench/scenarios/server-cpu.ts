@@ -1,16 +1,16 @@
 import { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { type Bench, begin, newName, quantile } from "../bench.ts";
-import { microsIn } from "../command-stats.ts";
-import { bookLock, type Locked } from "../marketplace/book-lock.ts";
+import { type Bench, beginMeasurement, newName, quantile } from "../bench.ts";
+import { commandTimeMicros } from "../command-stats.ts";
+import { createBookLock, type WithLock } from "../marketplace/book-lock.ts";
 
-const BOOK = "the book's lock";
+const BASELINE_PEER = "the book's lock";
 /** The server reports wall time, so batches are short enough that most aren't interrupted by another process. */
-const BATCH = 10;
+const BATCH_SIZE = 10;
 
 /** A release stores its attempt ID, so a frequently reused lock has a larger record. */
-const NAMES: Readonly<Record<string, () => string>> = {
+const NAME_GENERATORS: Readonly<Record<string, () => string>> = {
   "a new name": newName,
   "the same name": () => "bench:same",
 };
@@ -20,33 +20,35 @@ export async function serverCpu(bench: Bench, batches: number): Promise<void> {
   const server = bench.network.redis;
   if (!server) return;
   using stack = new DisposableStack();
-  const redis = stack.adopt(new Redis({ port: server.port, host: "127.0.0.1" }), (it) => it.disconnect());
+  const redis = stack.adopt(new Redis({ port: server.port, host: "127.0.0.1" }), (client) =>
+    client.disconnect(),
+  );
   const locks = createLocks({ store: ioredisStore(redis) });
-  const peers: Readonly<Record<string, Locked>> = {
-    [BOOK]: await bookLock(redis),
-    "holdfast, mutex": (name, work) => locks.request(name, work),
-    "holdfast, semaphore": (name, work) => locks.semaphore(`${name}:permits`, { permits: 3 }).request(work),
+  const peers: Readonly<Record<string, WithLock>> = {
+    [BASELINE_PEER]: await createBookLock(redis),
+    "holdfast, mutex": (name, fn) => locks.request(name, fn),
+    "holdfast, semaphore": (name, fn) => locks.semaphore(`${name}:permits`, { permits: 3 }).request(fn),
   };
 
-  async function microsEach(peer: string, locked: Locked, chooseName: () => string): Promise<number> {
+  async function microsPerCycle(peer: string, withLock: WithLock, chooseName: () => string): Promise<number> {
     // A script's time includes its commands, so don't count Holdfast's SET twice.
-    const commands = peer === BOOK ? ["set", "evalsha"] : ["evalsha"];
-    const before = await microsIn(redis, commands);
-    for (let i = 0; i < BATCH; i++) await locked(chooseName(), async () => {});
-    return ((await microsIn(redis, commands)) - before) / BATCH;
+    const commands = peer === BASELINE_PEER ? ["set", "evalsha"] : ["evalsha"];
+    const before = await commandTimeMicros(redis, commands);
+    for (let i = 0; i < BATCH_SIZE; i++) await withLock(chooseName(), async () => {});
+    return ((await commandTimeMicros(redis, commands)) - before) / BATCH_SIZE;
   }
 
   for (let run = 0; run < bench.runs; run++)
-    for (const [title, chooseName] of Object.entries(NAMES)) {
+    for (const [title, chooseName] of Object.entries(NAME_GENERATORS)) {
       const samples = new Map(Object.keys(peers).map((peer) => [peer, [] as number[]]));
       for (let batch = 0; batch < batches; batch++)
-        for (const [peer, locked] of Object.entries(peers))
-          samples.get(peer)?.push(await microsEach(peer, locked, chooseName));
+        for (const [peer, withLock] of Object.entries(peers))
+          samples.get(peer)?.push(await microsPerCycle(peer, withLock, chooseName));
       const median = (peer: string) => quantile(samples.get(peer) ?? [], 0.5);
       for (const peer of samples.keys()) {
-        const add = begin(bench, "the server's CPU for a free lock, taken and released", peer);
+        const add = beginMeasurement(bench, "the server's CPU for a free lock, taken and released", peer);
         add(title, "µs", median(peer));
-        add(`${title} ÷ the book's`, "ratio", median(peer) / median(BOOK));
+        add(`${title} ÷ the book's`, "ratio", median(peer) / median(BASELINE_PEER));
       }
     }
 }

@@ -1,6 +1,6 @@
 import { isBuiltin } from "node:module";
 import { bundledSize } from "../../../scripts/bundle.ts";
-import { type Bench, begin } from "../bench.ts";
+import { type Bench, beginMeasurement } from "../bench.ts";
 import { withVersion } from "../peers/peer.ts";
 
 /** Each import is measured with all its dependencies, bundled, minified, and gzipped. Node built-ins are excluded. */
@@ -20,7 +20,7 @@ const IMPORTS: Record<string, string> = {
 
 export async function sizes(bench: Bench): Promise<void> {
   for (const [peer, code] of Object.entries(IMPORTS))
-    begin(bench, "size of a mutex with its client", peer)(
+    beginMeasurement(bench, "size of a mutex with its client", peer)(
       "minified + gzip",
       "bytes",
       await bundledSize(code, import.meta.filename, isBuiltin),

@@ -2,16 +2,16 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { inWorkerd, onNode } from "../../../test/runtimes/servers.ts";
 import type { Backlog } from "../../../test/support/backlog-app.ts";
-import { heapUsage, inspectorAt } from "../../support/inspector.ts";
-import { type Bench, begin } from "../bench.ts";
+import { getInspectorUrl, heapUsage } from "../../support/inspector.ts";
+import { type Bench, beginMeasurement } from "../bench.ts";
 
 const APP = new URL("../../../test/support/backlog-app.ts", import.meta.url);
 const RUNTIMES = { Node: onNode, workerd: inWorkerd };
-const BODIES = 20;
+const BODY_COUNT = 20;
 /** An unread body starts buffering again after 10 seconds. */
 const UNCLAIMED_MS = 10_000;
 /** Longer than the interval at which a full body checks for room. */
-const QUIET_MS = 2500;
+const SETTLE_MS = 2500;
 
 export const BACKLOGS: readonly Backlog[] = (["lockedResponse", "lockRoute"] as const).flatMap((wrapper) =>
   (["unread", "stalled"] as const).flatMap((reader) =>
@@ -23,11 +23,11 @@ export const BACKLOGS: readonly Backlog[] = (["lockedResponse", "lockRoute"] as 
 export async function streamMemory(bench: Bench, backlogs: readonly Backlog[]): Promise<void> {
   for (const backlog of backlogs) {
     const peer = `${backlog.wrapper}, ${backlog.reader}, ${backlog.chunkBytes.toLocaleString("en")}-byte chunks`;
-    const add = begin(bench, `memory of ${BODIES} concurrent bodies`, peer);
-    const used = await Promise.all(
+    const add = beginMeasurement(bench, `memory of ${BODY_COUNT} concurrent bodies`, peer);
+    const bytesByRuntime = await Promise.all(
       Object.entries(RUNTIMES).map(async ([name, start]) => [name, await measure(start, backlog)] as const),
     );
-    for (const [runtime, bytes] of used) add(runtime, "MB", bytes / 2 ** 20);
+    for (const [runtime, bytes] of bytesByRuntime) add(runtime, "MB", bytes / 2 ** 20);
   }
 }
 
@@ -35,7 +35,7 @@ async function measure(start: typeof onNode, backlog: Backlog): Promise<number> 
   await using stack = new AsyncDisposableStack();
   const inspectorPort = await freePort();
   const url = await start(inspectorPort)(stack, APP);
-  const inspector = (await inspectorAt(inspectorPort)) ?? "";
+  const inspector = (await getInspectorUrl(inspectorPort)) ?? "";
   const progress = async () =>
     (await (await fetch(`${url}/progress`)).json()) as { bodies: number; chunks: number };
   async function usedBytes(): Promise<number> {
@@ -44,19 +44,19 @@ async function measure(start: typeof onNode, backlog: Backlog): Promise<number> 
   }
 
   const before = await usedBytes();
-  const finished = new AbortController();
-  stack.defer(() => finished.abort());
-  const failed = Promise.race(
-    Array.from({ length: BODIES }, async (): Promise<never> => {
-      const init = { method: "POST", body: JSON.stringify(backlog), signal: finished.signal };
+  const controller = new AbortController();
+  stack.defer(() => controller.abort());
+  const failure = Promise.race(
+    Array.from({ length: BODY_COUNT }, async (): Promise<never> => {
+      const init = { method: "POST", body: JSON.stringify(backlog), signal: controller.signal };
       throw new Error(`a body ended early with status ${(await fetch(`${url}/backlog`, init)).status}.`);
     }),
   );
-  const wait = (ms: number) => Promise.race([sleep(ms), failed]);
-  while ((await progress()).bodies < BODIES) await wait(100);
+  const wait = (ms: number) => Promise.race([sleep(ms), failure]);
+  while ((await progress()).bodies < BODY_COUNT) await wait(100);
   if (backlog.reader === "unread") await wait(UNCLAIMED_MS);
   for (let last = -1, chunks = 0; chunks !== last; ) {
-    await wait(QUIET_MS);
+    await wait(SETTLE_MS);
     [last, { chunks }] = [chunks, await progress()];
   }
   return (await usedBytes()) - before;

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { serveExport } from "../../../test/support/csv-export-app.ts";
-import { type Bench, begin } from "../bench.ts";
+import { type Bench, beginMeasurement } from "../bench.ts";
 
 const PATHS = ["unwrapped", "lockedResponse", "lockRoute"];
 
@@ -27,7 +27,7 @@ export async function streamCpu(bench: Bench, rows: number): Promise<void> {
   for (let run = 0; run < bench.runs; run++) {
     let unwrappedMs: number | undefined;
     for (const path of PATHS) {
-      const add = begin(bench, `streaming ${rows.toLocaleString("en")} CSV rows`, path);
+      const add = beginMeasurement(bench, `streaming ${rows.toLocaleString("en")} CSV rows`, path);
       const ms = await cpuMs(path);
       unwrappedMs ??= ms;
       add("CPU", "ms", ms);

@@ -26,16 +26,19 @@ export const request: Call = async (env, key) => {
 
 /** Measures the first and second calls with a new key, after the scripts are loaded. */
 export function measureCall(call: Call): Promise<{ readonly fresh: Usage; readonly repeated: Usage }> {
-  return withMeter(async (env, count) => {
+  return withMeter(async (env, measureUsage) => {
     await call(env, "loads-the-scripts");
-    return { fresh: await count(() => call(env, "key")), repeated: await count(() => call(env, "key")) };
+    return {
+      fresh: await measureUsage(() => call(env, "key")),
+      repeated: await measureUsage(() => call(env, "key")),
+    };
   });
 }
 
 export function measureRenewal(): Promise<Usage> {
-  return withMeter(async (env, count) => {
+  return withMeter(async (env, measureUsage) => {
     await using lease = await createLocks({ env }).acquire("key");
     await lease.extend();
-    return await count(() => lease.extend());
+    return await measureUsage(() => lease.extend());
   });
 }

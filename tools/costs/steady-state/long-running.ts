@@ -6,12 +6,12 @@ import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/validate.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { ISSUER, signToken } from "../../../test/client/tokens.ts";
-import { scaled, sleep, type Usage, withMeter } from "./meter.ts";
+import { scaleUsage, sleep, type Usage, withMeter } from "./meter.ts";
 
 // Measures the steady-state cost of long-running workloads.
 
 /** Exceeds the job's history limit, so the measured runs have to trim the history. */
-const EARLIER_RUNS = TASK_LIMITS.runs.max + 20;
+const WARM_UP_RUNS = TASK_LIMITS.runs.max + 20;
 const MEASURED_RUNS = 60;
 /** Long enough to overlap with duplicate deliveries, but too short to need a renewal. */
 export const SHORT_WORK_MS = 1000;
@@ -21,7 +21,7 @@ export function measureJob(
   cron: string,
   everyMs: number,
 ): Promise<{ readonly run: Usage; readonly duplicate: Usage }> {
-  return withMeter(async (env, count) => {
+  return withMeter(async (env, measureUsage) => {
     let runs = 0;
     let scheduledTime = Date.now();
     const scheduled = cloudflareCron("report", () => void runs++);
@@ -33,10 +33,10 @@ export function measureJob(
         await deliver();
       }
     }
-    await fire(EARLIER_RUNS);
-    const run = scaled(await count(() => fire(MEASURED_RUNS)), 1 / MEASURED_RUNS);
-    const duplicate = await count(deliver);
-    if (runs !== EARLIER_RUNS + MEASURED_RUNS) throw new Error(`The job ${cron} has run ${runs} times.`);
+    await fire(WARM_UP_RUNS);
+    const run = scaleUsage(await measureUsage(() => fire(MEASURED_RUNS)), 1 / MEASURED_RUNS);
+    const duplicate = await measureUsage(deliver);
+    if (runs !== WARM_UP_RUNS + MEASURED_RUNS) throw new Error(`The job ${cron} has run ${runs} times.`);
     return { run, duplicate };
   });
 }
@@ -46,7 +46,7 @@ export function measureJob(
  * client, and all but the first find the job already running.
  */
 export function measureServers(servers: number, workMs: number): Promise<Usage> {
-  return withMeter(async (env, count) => {
+  return withMeter(async (env, measureUsage) => {
     const clients = Array.from({ length: servers }, () => createCron({ env }));
     const everyMs = 5 * MINUTE_MS;
     async function fire(times: number, durationMs: number): Promise<void> {
@@ -61,44 +61,44 @@ export function measureServers(servers: number, workMs: number): Promise<Usage> 
         if (runs !== 1) throw new Error(`An occurrence has run ${runs} times.`);
       }
     }
-    await fire(EARLIER_RUNS, SHORT_WORK_MS);
-    return scaled(await count(() => fire(MEASURED_RUNS, workMs)), 1 / MEASURED_RUNS);
+    await fire(WARM_UP_RUNS, SHORT_WORK_MS);
+    return scaleUsage(await measureUsage(() => fire(MEASURED_RUNS, workMs)), 1 / MEASURED_RUNS);
   });
 }
 
 /** Measures one hour as an election's leader, with the default lease. */
 export function measureLeader(): Promise<Usage> {
-  return withMeter(async (env, count) => {
+  return withMeter(async (env, measureUsage) => {
     const locks = createLocks({ env });
     await locks.election("scheduler").campaign();
     await sleep(MINUTE_MS + 1000);
-    const usage = await count(() => sleep(HOUR_MS));
+    const usage = await measureUsage(() => sleep(HOUR_MS));
     await locks.close();
     return usage;
   });
 }
 
 /** The service stores a renewed lease's expiration twice an hour, so a shorter measurement would miss some cost. */
-const EDITED_MS = HOUR_MS / 2;
+const EDITING_MS = HOUR_MS / 2;
 /** Skips the first few minutes, which include the acquisition's events and the resulting alerts. */
-const SETTLED_MS = 4 * MINUTE_MS + 1000;
+const WARM_UP_MS = 4 * MINUTE_MS + 1000;
 /** Matches the `useLock` settings. */
 const EDITOR_LEASE = { ttlMs: 15_000, renew: { maxHoldMs: 24 * HOUR_MS } };
 
 /**
  * Measures one hour of holding a lock through the service, with history enabled.
  *
- * @param isWhole - Whether the page also watches the lock, as `useLock` does, and the service has alerts enabled.
+ * @param withWatchAndAlerts - Whether the page also watches the lock, as `useLock` does, and the service has alerts enabled.
  */
-export function measureEditor(isWhole: boolean): Promise<Usage> {
-  return withMeter(async (env, count) => {
+export function measureEditor(withWatchAndAlerts: boolean): Promise<Usage> {
+  return withMeter(async (env, measureUsage) => {
     const redis = { url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN };
     const webhooks = [{ kind: "slack", url: "https://hooks.example.com/locks" }] as const;
     const app = lockService({
       redis,
       operatorKey: "operator-key-of-the-cost-test-0001",
       jwt: [ISSUER],
-      ...(isWhole && { alerts: { webhooks, dashboardUrl: "https://locks.example.com" } }),
+      ...(withWatchAndAlerts && { alerts: { webhooks, dashboardUrl: "https://locks.example.com" } }),
     });
     const locks = createClient({
       url: "https://app.example",
@@ -107,13 +107,13 @@ export function measureEditor(isWhole: boolean): Promise<Usage> {
     });
     const name = "document:1";
     const hook = new LockStore({ locks, name, options: EDITOR_LEASE, idleMs: undefined, onIdle() {} });
-    const unmount = isWhole ? hook.subscribe(() => {}) : undefined;
-    if (!isWhole) await locks.acquire(name, EDITOR_LEASE);
-    await sleep(SETTLED_MS);
-    const usage = await count(() => sleep(EDITED_MS));
+    const unmount = withWatchAndAlerts ? hook.subscribe(() => {}) : undefined;
+    if (!withWatchAndAlerts) await locks.acquire(name, EDITOR_LEASE);
+    await sleep(WARM_UP_MS);
+    const usage = await measureUsage(() => sleep(EDITING_MS));
     if (!(await locks.inspect(name)).held) throw new Error("The editor has lost its lock.");
     unmount?.();
     await locks.close();
-    return scaled(usage, HOUR_MS / EDITED_MS);
+    return scaleUsage(usage, HOUR_MS / EDITING_MS);
   });
 }

@@ -12,7 +12,7 @@ export interface Usage {
 }
 
 /** Measures the cost of `work`, including its background requests. */
-export type Count = (work: () => Promise<unknown>) => Promise<Usage>;
+export type MeasureUsage = (fn: () => Promise<unknown>) => Promise<Usage>;
 
 const TOKEN = "cost-token";
 const BACKGROUND_MS = 100;
@@ -23,7 +23,9 @@ export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(r
  * Runs a measurement on an empty database under virtual time, so days pass instantly. Like the gateway's meter, it
  * reads billed commands from the server's statistics.
  */
-export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<T>): Promise<T> {
+export async function withMeter<T>(
+  measure: (env: Env, measureUsage: MeasureUsage) => Promise<T>,
+): Promise<T> {
   const gateway = await startVirtualGateway(TOKEN);
   const { fetch } = globalThis;
   let requests = 0;
@@ -42,10 +44,10 @@ export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<
   try {
     return await measure(
       { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN },
-      async (work) => {
+      async (fn) => {
         const before = await read();
-        await work();
-        return difference(await read(), before);
+        await fn();
+        return subtractUsage(await read(), before);
       },
     );
   } finally {
@@ -53,10 +55,10 @@ export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<
   }
 }
 
-export function difference(more: Usage, less: Usage): Usage {
+export function subtractUsage(more: Usage, less: Usage): Usage {
   return { requests: more.requests - less.requests, commands: more.commands - less.commands };
 }
 
-export function scaled({ requests, commands }: Usage, factor: number): Usage {
+export function scaleUsage({ requests, commands }: Usage, factor: number): Usage {
   return { requests: requests * factor, commands: commands * factor };
 }

@@ -2,7 +2,7 @@ import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 import { expectFigures, ROOT } from "../check-docs.ts";
 import { measureEditor } from "./long-running.ts";
-import { freeEveryMinutes, measurePrices, type Prices, priceTable, rounded } from "./table.ts";
+import { formatRounded, measurePrices, minFreeIntervalMinutes, type Prices, priceTable } from "./table.ts";
 
 // After a price change, update the figures in the docs with:
 //   npx vitest run --project tools tools/costs/steady-state --update
@@ -29,7 +29,7 @@ test.each(CRON_GUIDES)(
       page,
       "costs.md#upstash-pricing-and-the-free-tier",
       /\d+(?=[\s-]min)/g,
-      runs.map(freeEveryMinutes),
+      runs.map(minFreeIntervalMinutes),
     );
   },
 );
@@ -38,6 +38,6 @@ test("an editor's lease costs about 3,800 commands an hour, or 4,600 with useLoc
   const lease = await measureEditor(false);
   expect(lease.commands).toBeLessThan(3850);
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);
-  const figures = [rounded(lease.commands), rounded(prices.editor.commands)];
+  const figures = [formatRounded(lease.commands), formatRounded(prices.editor.commands)];
   await expectFigures("docs/guides/service/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
 }, 120_000);

@@ -4,7 +4,7 @@ import { MONTH_MS } from "../monthly-cost.ts";
 import { FREE_COMMANDS, upstashPrice } from "../prices.ts";
 import * as calls from "./calls.ts";
 import { measureEditor, measureJob, measureLeader, measureServers, SHORT_WORK_MS } from "./long-running.ts";
-import { difference, scaled, type Usage } from "./meter.ts";
+import { scaleUsage, subtractUsage, type Usage } from "./meter.ts";
 
 export type Prices = Awaited<ReturnType<typeof measurePrices>>;
 
@@ -46,7 +46,10 @@ export function priceTable(prices: Prices): string {
       callRow("`idempotent`, a duplicate", request.repeated),
       callRow("Cron job run", eachMinute.run),
       callRow("Duplicate after the run", eachMinute.duplicate),
-      callRow("Duplicate during the run", scaled(difference(prices.threeServers, prices.oneServer), 1 / 2)),
+      callRow(
+        "Duplicate during the run",
+        scaleUsage(subtractUsage(prices.threeServers, prices.oneServer), 1 / 2),
+      ),
       monthRow("`isFirst` every minute", first.fresh, MINUTE_MS),
       monthRow("Job every minute", eachMinute.run, MINUTE_MS),
       monthRow("Job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
@@ -59,25 +62,25 @@ export function priceTable(prices: Prices): string {
   );
 }
 
-function callRow(what: string, usage: Usage): string[] {
+function callRow(label: string, usage: Usage): string[] {
   const [requests, commands] = [Math.round(usage.requests), Math.round(usage.commands)];
-  const covered = `${(Math.floor(FREE_COMMANDS / commands / 1000) * 1000).toLocaleString("en")} calls`;
+  const freeTierCoverage = `${(Math.floor(FREE_COMMANDS / commands / 1000) * 1000).toLocaleString("en")} calls`;
   const price = `$${upstashPrice(commands * 1_000_000).toFixed(0)} per million`;
-  return [what, String(requests), String(commands), covered, price];
+  return [label, String(requests), String(commands), freeTierCoverage, price];
 }
 
 /** `usage` repeats every `everyMs`. */
-function monthRow(what: string, usage: Usage, everyMs: number): string[] {
-  const { requests, commands } = scaled(usage, MONTH_MS / everyMs);
+function monthRow(label: string, usage: Usage, everyMs: number): string[] {
+  const { requests, commands } = scaleUsage(usage, MONTH_MS / everyMs);
   const days = Math.floor(((FREE_COMMANDS / commands) * MONTH_MS) / DAY_MS);
-  const covered = commands <= FREE_COMMANDS ? "full month" : `**${days} days**`;
+  const freeTierCoverage = commands <= FREE_COMMANDS ? "full month" : `**${days} days**`;
   const price = `$${upstashPrice(Number(commands.toPrecision(2))).toFixed(2)} per month`;
-  return [what, rounded(requests), rounded(commands), covered, price];
+  return [label, formatRounded(requests), formatRounded(commands), freeTierCoverage, price];
 }
 
 /** The shortest interval, in whole minutes, that keeps a job within the free tier. */
-export function freeEveryMinutes(occurrence: Usage): number {
+export function minFreeIntervalMinutes(occurrence: Usage): number {
   return Math.ceil((occurrence.commands * MONTH_MS) / MINUTE_MS / FREE_COMMANDS);
 }
 
-export const rounded = (count: number) => count.toLocaleString("en", { maximumSignificantDigits: 2 });
+export const formatRounded = (count: number) => count.toLocaleString("en", { maximumSignificantDigits: 2 });

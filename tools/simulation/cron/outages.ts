@@ -1,29 +1,29 @@
 import { createRandom, type Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../packages/sdk/core/errors.ts";
 import type { CronRunOptions, Missed } from "../../../packages/sdk/cron/index.ts";
-import type { Code } from "../code-under-test.ts";
-import { taskRequest } from "./requests.ts";
-import type { Scene } from "./scenario.ts";
+import type { CodeUnderTest } from "../code-under-test.ts";
+import { parseTaskRequest } from "./requests.ts";
+import type { CronScenario } from "./scenario.ts";
 
 // The final phase of a cron simulation drops entire deliveries and checks that the job reports them. Random fault
 // injection has stopped by then, because any fault could excuse a missing report.
 
 const JOB = { job: "report", schedule: "*/10 * * * *", timeZone: "UTC" };
-const EVERY_MS = 600_000;
-const TIMES = 16;
+const INTERVAL_MS = 600_000;
+const OCCURRENCE_COUNT = 16;
 const MAX_CALLS_BEFORE_STOP = 12;
 
 /**
  * The network condition during a delivery. With `slow`, requests execute but get no response. `cut` is the same, but
  * only the first request arrives.
  */
-type Network = "healthy" | "slow" | "cut";
-const FATES = ["healthy", "left out", "left out", "slow", "slow", "cut"] as const;
+type NetworkCondition = "healthy" | "slow" | "cut";
+const DELIVERY_CONDITIONS = ["healthy", "left out", "left out", "slow", "slow", "cut"] as const;
 
-export async function playOutages(
-  sdk: Code,
+export async function simulateOutages(
+  sdk: CodeUnderTest,
   simulation: Simulation,
-  { overlap }: Scene,
+  { overlap }: CronScenario,
   seed: number,
   fail: (text: string) => void,
 ): Promise<void> {
@@ -33,11 +33,11 @@ export async function playOutages(
   const clock = { ...client.clock, wall: () => Math.floor(server.wallMs()) };
   const pause = (ms: number) => new Promise<void>((resolve) => void clock.setTimeout(resolve, ms));
 
-  function connect(network: Network) {
-    let sent = 0;
+  function connect(network: NetworkCondition) {
+    let requestCount = 0;
     const fetch: typeof globalThis.fetch = async (...request) => {
       if (network === "healthy") return client.fetch(...request);
-      if (network === "slow" || sent++ === 0) await (await client.fetch(...request)).text();
+      if (network === "slow" || requestCount++ === 0) await (await client.fetch(...request)).text();
       throw new TypeError("fetch failed");
     };
     const store = sdk.restStore({ url: client.url, token: "token", fetch, clock });
@@ -45,7 +45,7 @@ export async function playOutages(
   }
   const cron = connect("healthy");
 
-  async function deliver(network: Network, options: Partial<CronRunOptions>) {
+  async function deliver(network: NetworkCondition, options: Partial<CronRunOptions>) {
     try {
       return await connect(network).run({ ...JOB, overlap, throwOnFailure: false, ...options }, () => {});
     } catch (error) {
@@ -54,61 +54,66 @@ export async function playOutages(
     }
   }
 
-  async function nextTime(): Promise<string> {
-    const at = (Math.floor(clock.wall() / EVERY_MS) + 1) * EVERY_MS;
+  async function waitForNextOccurrence(): Promise<string> {
+    const at = (Math.floor(clock.wall() / INTERVAL_MS) + 1) * INTERVAL_MS;
     while (clock.wall() < at) await pause(at - clock.wall());
     return new Date(at).toISOString();
   }
 
   async function checkReports(): Promise<void> {
-    const fates = Array.from({ length: TIMES }, () => random.pick(FATES));
-    const lost: string[] = [];
+    const conditions = Array.from({ length: OCCURRENCE_COUNT }, () => random.pick(DELIVERY_CONDITIONS));
+    const lostOccurrences: string[] = [];
     const reported: string[] = [];
     const onMissed = (missed: readonly Missed[]) => reported.push(...occurrencesOf(missed));
-    for (const fate of ["healthy", ...fates, "healthy"] as const) {
-      const occurrence = await nextTime();
-      if (fate === "slow" && random.chance(0.5))
+    for (const condition of ["healthy", ...conditions, "healthy"] as const) {
+      const occurrence = await waitForNextOccurrence();
+      if (condition === "slow" && random.chance(0.5))
         server.stopNext(random.whole(0, MAX_CALLS_BEFORE_STOP), isWithdrawal);
-      if (fate !== "left out") await deliver(fate, { occurrence, onMissed });
-      if (fate !== "healthy") lost.push(occurrence);
+      if (condition !== "left out") await deliver(condition, { occurrence, onMissed });
+      if (condition !== "healthy") lostOccurrences.push(occurrence);
     }
-    await pause(EVERY_MS / 2);
-    for (const occurrence of lost)
+    await pause(INTERVAL_MS / 2);
+    for (const occurrence of lostOccurrences)
       if (!reported.includes(occurrence)) fail(`${occurrence} never ran, and no run reported it`);
     for (const [i, occurrence] of reported.entries())
-      if (!lost.includes(occurrence) || reported.indexOf(occurrence) < i)
+      if (!lostOccurrences.includes(occurrence) || reported.indexOf(occurrence) < i)
         fail(`${occurrence} was reported as missed, although it had run or been reported`);
   }
 
   async function checkCatchUp(): Promise<void> {
     const since = new Date(clock.wall());
-    const times = [await nextTime(), await nextTime(), await nextTime(), await nextTime()];
-    await pause(EVERY_MS / 2);
-    const occurrence = random.pick(times);
+    const occurrences = [
+      await waitForNextOccurrence(),
+      await waitForNextOccurrence(),
+      await waitForNextOccurrence(),
+      await waitForNextOccurrence(),
+    ];
+    await pause(INTERVAL_MS / 2);
+    const occurrence = random.pick(occurrences);
     await deliver("healthy", { occurrence });
     const missed = occurrencesOf(await cron.missed(JOB.job, { schedule: JOB.schedule, since }));
-    for (const other of times)
+    for (const other of occurrences)
       if (other !== occurrence && !missed.includes(other))
         fail(`catching up ${occurrence} has hidden ${other}`);
   }
 
-  async function checkOnlyAttempt(): Promise<void> {
-    const options = { occurrence: await nextTime(), attempts: 1 };
+  async function checkSingleAttempt(): Promise<void> {
+    const options = { occurrence: await waitForNextOccurrence(), attempts: 1 };
     await deliver("cut", options);
-    await pause(EVERY_MS / 2);
+    await pause(INTERVAL_MS / 2);
     const retry = await deliver("healthy", options);
     if (retry?.outcome !== "ran") fail(`${options.occurrence} has lost its only attempt without running`);
   }
 
   // Wait out the scenario's lockAtLeastForMs, which the checker expects between any two starts.
-  await pause(EVERY_MS);
+  await pause(INTERVAL_MS);
   await checkReports();
   await checkCatchUp();
-  await checkOnlyAttempt();
+  await checkSingleAttempt();
 }
 
 function isWithdrawal(command: readonly string[]): boolean {
-  return taskRequest(command)?.withdrawnCall !== undefined;
+  return parseTaskRequest(command)?.withdrawnCall !== undefined;
 }
 
 function occurrencesOf(missed: readonly Missed[]): string[] {

@@ -5,24 +5,24 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "rolldown";
 import type { FaultKind } from "../../../packages/dev/testing/simulation/index.ts";
-import { bundled } from "../../../scripts/bundle.ts";
+import { bundleProgram } from "../../../scripts/bundle.ts";
 import { generate } from "../../../scripts/lua/generate.ts";
 import { readFile, SDK } from "../../../scripts/lua/sources.ts";
-import type { Code } from "../code-under-test.ts";
-import type { Kind } from "../primitives.ts";
-import type { SceneName } from "../scenarios.ts";
+import type { CodeUnderTest } from "../code-under-test.ts";
+import type { SimulationKind } from "../primitives.ts";
+import type { ScenarioName } from "../scenarios.ts";
 
 /** A deliberate bug that the simulation must detect. */
-export interface Mistake {
+export interface Mutation {
   /** A one-sentence description. */
-  readonly what: string;
+  readonly description: string;
   /** Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
   /** The kind of run that the bug affects, or that detects it fastest. Default: any lock type. */
-  readonly primitive?: Kind;
+  readonly primitive?: SimulationKind;
   /** The scenario that detects the bug fastest. Default: any. */
-  readonly scene?: SceneName;
+  readonly scene?: ScenarioName;
   /** Faults that expose the bug fastest, or that the checker doesn't accept as an excuse for it. Default: all. */
   readonly faults?: readonly FaultKind[];
   /** A seed known to detect the bug. It's tried first. */
@@ -30,9 +30,9 @@ export interface Mistake {
 }
 
 /** Keyed by file (relative to `packages/sdk`), then by name. For Lua, use the source script, not the generated file. */
-export type Mistakes = Readonly<Record<string, Readonly<Record<string, Mistake>>>>;
+export type MutationsByFile = Readonly<Record<string, Readonly<Record<string, Mutation>>>>;
 
-export interface Mutant extends Mistake {
+export interface Mutant extends Mutation {
   readonly name: string;
   readonly file: string;
 }
@@ -46,16 +46,16 @@ export const ENTRIES: readonly string[] = ["core/index.ts", "cron/index.ts"];
  * @param entries - The files whose exports are returned, relative to `packages/sdk`.
  * @throws Error if the code has changed so that `find` doesn't occur exactly once.
  */
-export async function loadMutant<Exports = Code>(
+export async function loadMutant<Exports = CodeUnderTest>(
   mutant: Mutant,
   entries: readonly string[] = ENTRIES,
 ): Promise<Exports> {
-  const sources = changedSources(mutant);
-  const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");
-  const changed: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
-  const options = { platform: "neutral", plugins: [changed] } as const;
+  const sources = mutatedSources(mutant);
+  const program = entries.map((entry) => `export * from ${JSON.stringify(sdkPath(entry))};`).join("");
+  const mutantPlugin: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
+  const options = { platform: "neutral", plugins: [mutantPlugin] } as const;
   // Skip dead code elimination, which takes ten times as long as the rest of bundling.
-  return loadModule(await bundled(program, path("core/index.ts"), options, { minify: false }));
+  return loadModule(await bundleProgram(program, sdkPath("core/index.ts"), options, { minify: false }));
 }
 
 /** Uses a file because a `data:` URL would put the entire source in every stack frame. */
@@ -71,19 +71,19 @@ function loadModule<Exports>(code: string): Exports {
 }
 
 /** Mutated sources by absolute path. For Lua, returns the generated files. */
-function changedSources({ name, file, find, replace }: Mutant): Map<string, string> {
-  const original = readFileSync(path(file), "utf8");
-  const places = original.split(find).length - 1;
-  if (places !== 1)
+function mutatedSources({ name, file, find, replace }: Mutant): Map<string, string> {
+  const original = readFileSync(sdkPath(file), "utf8");
+  const matchCount = original.split(find).length - 1;
+  if (matchCount !== 1)
     throw new Error(
-      `mutant ${name}: the replaced text occurs ${places} times in ${file}, not once. Put the same bug into the current code.`,
+      `mutant ${name}: the replaced text occurs ${matchCount} times in ${file}, not once. Put the same bug into the current code.`,
     );
   const source = original.replace(find, () => replace);
-  if (!file.endsWith(".lua")) return new Map([[path(file), source]]);
-  const generated = generate((other) => (other === file ? source : readFile(other)));
-  return new Map([...generated].map(([other, text]) => [path(other), text]));
+  if (!file.endsWith(".lua")) return new Map([[sdkPath(file), source]]);
+  const generated = generate((sourceFile) => (sourceFile === file ? source : readFile(sourceFile)));
+  return new Map([...generated].map(([sourceFile, text]) => [sdkPath(sourceFile), text]));
 }
 
-function path(file: string): string {
+function sdkPath(file: string): string {
   return fileURLToPath(new URL(file, SDK));
 }

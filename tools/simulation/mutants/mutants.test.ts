@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Script } from "../../../packages/sdk/core/index.ts";
 import { FOLDERS, listScripts } from "../../../scripts/lua/sources.ts";
-import { runKind } from "../dispatch-seed.ts";
+import { dispatchSeed } from "../dispatch-seed.ts";
 import { MUTANTS } from "./list/index.ts";
 import { ENTRIES, loadMutant, type Mutant } from "./mutant.ts";
 
@@ -64,7 +64,7 @@ describe("simulating a sample of mutants", () => {
     // Try multiple seeds, because a seed's run changes whenever the code sends different requests.
     for (const one of [seed, ...Array.from({ length: MAX_TRIES }, (_, i) => i + 1)]) {
       if (found.has(check)) break;
-      const run = await runKind(code, { seed: one, primitive, scene, ...(faults && { faults }) });
+      const run = await dispatchSeed(code, { seed: one, primitive, scene, ...(faults && { faults }) });
       for (const { promise } of run.violations) found.add(promise);
     }
     expect([...found]).toContain(check);

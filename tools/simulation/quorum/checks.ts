@@ -5,9 +5,9 @@ import {
   type Violation,
 } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedServer, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { FELT_MS, NAMESPACE, PROMPT_MS } from "../code-under-test.ts";
+import { FAULT_AFTERMATH_MS, NAMESPACE, PROMPT_RESPONSE_MS } from "../code-under-test.ts";
 import type { Recorder } from "../recorder.ts";
-import { readName } from "../stored-lock.ts";
+import { parseStoredLock } from "../stored-lock.ts";
 
 /** The `checkHistory` checks that need only client events. A quorum's waiter order is best effort. */
 const CHECKS = [
@@ -24,43 +24,44 @@ const CHECKS = [
 
 /** Checks what the clients saw and what the resource accepted. */
 export function checkQuorum(history: readonly HistoryEvent[]): Violation[] {
-  const options = { checks: CHECKS, promptMs: PROMPT_MS, aftermathMs: FELT_MS };
-  return [...checkHistory(history, options), ...writesOfOlderGrants(history)];
+  const options = { checks: CHECKS, promptMs: PROMPT_RESPONSE_MS, aftermathMs: FAULT_AFTERMATH_MS };
+  return [...checkHistory(history, options), ...findStaleWrites(history)];
 }
 
 /**
  * Finds writes that the resource accepted after a write from a later lease. Leases are ordered by time here, not by
  * fencing token.
  */
-function writesOfOlderGrants(history: readonly HistoryEvent[]): Violation[] {
-  const asked = new Map<string, number>();
-  const granted = new Map<string, number>();
-  const newest = new Map<string, { op: string; askedAt: number }>();
-  const found: Violation[] = [];
+function findStaleWrites(history: readonly HistoryEvent[]): Violation[] {
+  const requestTimes = new Map<string, number>();
+  const grantTimes = new Map<string, number>();
+  const latestWrites = new Map<string, { op: string; requestedAt: number }>();
+  const violations: Violation[] = [];
   for (const event of history) {
-    if (event.type === "invoked") asked.set(event.op, event.at);
-    else if (event.type === "granted") granted.set(event.op, event.at);
+    if (event.type === "invoked") requestTimes.set(event.op, event.at);
+    else if (event.type === "granted") grantTimes.set(event.op, event.at);
     else if (event.type === "effect" && event.accepted) {
       const { at, op, name } = event;
-      const before = newest.get(name);
-      const askedAt = asked.get(op) ?? 0;
-      if (before && (granted.get(op) ?? 0) < before.askedAt)
-        found.push({
+      const previousWrite = latestWrites.get(name);
+      const requestedAt = requestTimes.get(op) ?? 0;
+      if (previousWrite && (grantTimes.get(op) ?? 0) < previousWrite.requestedAt)
+        violations.push({
           promise: "writes",
           at,
-          ops: [op, before.op],
-          text: `a write of op ${op} to "${name}" was taken after one of op ${before.op}, which was asked for when op ${op} had been granted`,
+          ops: [op, previousWrite.op],
+          text: `a write of op ${op} to "${name}" was taken after one of op ${previousWrite.op}, which was asked for when op ${op} had been granted`,
         });
-      if (!before || askedAt > before.askedAt) newest.set(name, { op, askedAt });
+      if (!previousWrite || requestedAt > previousWrite.requestedAt)
+        latestWrites.set(name, { op, requestedAt });
     }
   }
-  return found;
+  return violations;
 }
 
 /** Returns the operation that holds a node's vote for a lock, and the time remaining. */
 function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: number } | undefined {
   const record = server.command("GET", `${NAMESPACE}:{${name}}`) as string | null;
-  const [holder] = readName({ record: record ?? undefined, holders: [], queue: [] }).holders;
+  const [holder] = parseStoredLock({ record: record ?? undefined, holders: [], queue: [] }).holders;
   const leftMs = Math.round((holder?.until ?? 0) - server.wallMs());
   return holder && leftMs > 0 ? { op: holder.op, leftMs } : undefined;
 }
@@ -71,42 +72,48 @@ function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: nu
  */
 export function watchLeftovers({ time, servers, onFault }: Simulation, names: readonly string[]) {
   const violations: Violation[] = [];
-  const asked = new Map<string, { at: number; client: string }>();
-  const over = new Map<string, { at: number; how: string }>();
-  const dead = new Set<string>();
-  const reported = new Set<string>();
+  const invocations = new Map<string, { at: number; client: string }>();
+  const completions = new Map<string, { at: number; description: string }>();
+  const deadClients = new Set<string>();
+  const reportedOperations = new Set<string>();
   onFault(({ kind, client }) => {
-    if (kind === "kill" && client !== undefined) dead.add(client);
+    if (kind === "kill" && client !== undefined) deadClients.add(client);
   });
 
-  function look(fromMs: number): void {
+  function checkVotes(fromMs: number): void {
     for (const [i, server] of servers.entries())
       for (const name of names) {
         const vote = voteOf(server, name);
         if (!vote) continue;
         const { op, leftMs } = vote;
-        const [begun, ended] = [asked.get(op), over.get(op)];
-        if (!begun || begun.at < fromMs || dead.has(begun.client) || reported.has(op)) continue;
-        if (!ended || ended.at + PROMPT_MS > time.nowMs) continue;
-        reported.add(op);
-        const text = `op ${op} ${ended.how} at ${ended.at.toFixed(1)}, and redis-${i + 1} has its vote for "${name}" for ${leftMs} ms to come`;
+        const [invocation, completion] = [invocations.get(op), completions.get(op)];
+        if (
+          !invocation ||
+          invocation.at < fromMs ||
+          deadClients.has(invocation.client) ||
+          reportedOperations.has(op)
+        )
+          continue;
+        if (!completion || completion.at + PROMPT_RESPONSE_MS > time.nowMs) continue;
+        reportedOperations.add(op);
+        const text = `op ${op} ${completion.description} at ${completion.at.toFixed(1)}, and redis-${i + 1} has its vote for "${name}" for ${leftMs} ms to come`;
         violations.push({ promise: "leftovers", at: time.nowMs, ops: [op], text });
       }
   }
 
   return {
     violations,
-    hear(event: HistoryEvent) {
-      if (event.type === "invoked") asked.set(event.op, event);
+    onEvent(event: HistoryEvent) {
+      if (event.type === "invoked") invocations.set(event.op, event);
       else if (event.type === "failed" || event.type === "unknown" || event.type === "released") {
-        const how =
+        const description =
           event.type === "released" ? `ended its lease (${event.outcome})` : `ended as ${event.type}`;
-        over.set(event.op, { at: event.at, how });
+        completions.set(event.op, { at: event.at, description });
       }
     },
     /** Checks at `atMs` that no finished attempt that started at or after `fromMs` still holds a vote. */
-    lookAt(atMs: number, fromMs: number) {
-      time.at(atMs, () => look(fromMs));
+    scheduleCheck(atMs: number, fromMs: number) {
+      time.at(atMs, () => checkVotes(fromMs));
     },
   };
 }
@@ -122,14 +129,14 @@ export function watchGrants({ servers }: Simulation, fromMs: number, report: Rec
     const call = event.type === "granted" ? calls.get(event.op) : undefined;
     if (!call) return;
     const { op, names, ttlMs = 0 } = call;
-    const minMs = ttlMs - PROMPT_MS;
+    const minMs = ttlMs - PROMPT_RESPONSE_MS;
     for (const name of names) {
       const votes = servers.map((server) => voteOf(server, name));
-      const whole = votes.filter((vote) => vote?.op === op && vote.leftMs >= minMs).length;
-      if (whole > servers.length / 2) continue;
+      const fullTtlVotes = votes.filter((vote) => vote?.op === op && vote.leftMs >= minMs).length;
+      if (fullTtlVotes > servers.length / 2) continue;
       report(
         "whole-lease",
-        `op ${op} asked for ${ttlMs} ms of "${name}", and only ${whole} nodes hold it so long`,
+        `op ${op} asked for ${ttlMs} ms of "${name}", and only ${fullTtlVotes} nodes hold it so long`,
         [op],
       );
     }

@@ -7,37 +7,37 @@ const MAX_WRITES = 3;
 
 /** The protected resource. It rejects writes whose fencing token is lower than one it has seen. */
 export function createResource(time: VirtualTime, holdMs: number, write: (event: HistoryEvent) => void) {
-  const seen = new Map<string, number>();
+  const highestFences = new Map<string, number>();
 
-  function arrive(op: string, name: string, fence: number): void {
-    const accepted = fence >= (seen.get(name) ?? 0);
-    if (accepted) seen.set(name, fence);
+  function receiveWrite(op: string, name: string, fence: number): void {
+    const accepted = fence >= (highestFences.get(name) ?? 0);
+    if (accepted) highestFences.set(name, fence);
     write({ type: "effect", at: time.nowMs, op, name, fence, accepted });
   }
 
   return {
     /** Makes this client's lock holders write to the resource, with network delay. */
-    writtenBy({ clock }: Machine, record: ClientRecorder, random: Random): ClientRecorder {
-      const inside = new Set<string>();
+    wrapRecorder({ clock }: Machine, record: ClientRecorder, random: Random): ClientRecorder {
+      const activeHolders = new Set<string>();
       const send = (op: string, names: readonly string[], fence: number) => {
         const delays = names.map(() => random.magnitude(1, MAX_DELAY_MS));
         // Don't check the lease first, because the client could pause between the check and the write anyway.
-        if (!inside.has(op)) return;
+        if (!activeHolders.has(op)) return;
         for (const [i, name] of names.entries())
-          time.at(time.nowMs + (delays[i] ?? 0), () => arrive(op, name, fence));
+          time.at(time.nowMs + (delays[i] ?? 0), () => receiveWrite(op, name, fence));
       };
       return {
         ...record,
         granted(op, lease) {
           record.granted(op, lease);
-          inside.add(op);
+          activeHolders.add(op);
           const { names = [lease.name], fence } = lease;
           send(op, names, fence);
           for (let i = 1; i < MAX_WRITES; i++)
             clock.setTimeout(() => send(op, names, fence), holdMs * random.magnitude(0.1, 5));
         },
         note(event) {
-          if (event.type === "releasing") inside.delete(event.op);
+          if (event.type === "releasing") activeHolders.delete(event.op);
           record.note(event);
         },
       };

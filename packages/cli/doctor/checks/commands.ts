@@ -1,12 +1,12 @@
 import { REFUSES_KEY_LOCKING } from "@holdfast/sdk/internal";
 import { KEY_LOCKING } from "@holdfast/sdk/store";
-import { evaluate, readResult } from "../database.ts";
+import { evalScript, readResult } from "../database.ts";
 import {
   type Check,
-  classifyRefusal,
-  deniesKeys,
+  classifyRejection,
+  isKeyAccessDenied,
   problem,
-  refused,
+  rejectionFinding,
   type Status,
   success,
 } from "../finding.ts";
@@ -49,34 +49,34 @@ end
 return failed
 `;
 
-export const COMMANDS: readonly string[] = [
+export const REQUIRED_COMMANDS: readonly string[] = [
   ...new Set([...SCRIPT.matchAll(/try\('([A-Z]+)'/g)].map(([, name = ""]) => name)),
 ];
 
 /** Checks that scripts can run the required commands on the namespace's keys. */
-export const commands: Check = {
+export const commandsCheck: Check = {
   id: "commands",
   async run(context) {
     const { namespace } = context;
     const keys = ["text", "hash", "set"].map((part) => context.key(part));
-    const answer = await evaluate(context, SCRIPT, keys);
+    const reply = await evalScript(context, SCRIPT, keys);
     const errors =
-      "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
+      "error" in reply ? [reply.error] : (readResult(reply) as string[]).map(context.database.redact);
     if (errors.length === 0)
-      return success(`all ${COMMANDS.length} required commands work on ${namespace}:*`);
+      return success(`all ${REQUIRED_COMMANDS.length} required commands work on ${namespace}:*`);
 
-    const keysDenied = errors.some(deniesKeys);
-    const statuses = new Set<Status>(errors.map(classifyRefusal));
+    const keysDenied = errors.some(isKeyAccessDenied);
+    const statuses = new Set<Status>(errors.map(classifyRejection));
     const status =
-      (["not-allowed", "not-supported"] as const).find((known) => statuses.has(known)) ?? "unknown";
-    const names = "error" in answer ? [] : [...new Set(errors.map((error) => error.split(" ")[0] ?? ""))];
+      (["not-allowed", "not-supported"] as const).find((candidate) => statuses.has(candidate)) ?? "unknown";
+    const names = "error" in reply ? [] : [...new Set(errors.map((error) => error.split(" ")[0] ?? ""))];
     return {
       status,
       severity: "error",
       found:
         keysDenied && status === "not-allowed"
           ? `no access to keys matching ${namespace}:*`
-          : summary(names, errors),
+          : summarizeErrors(names, errors),
       ...(status === "not-allowed" && {
         cure: keysDenied
           ? `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`
@@ -88,33 +88,36 @@ export const commands: Check = {
   },
 };
 
-function summary(names: readonly string[], errors: readonly string[]): string {
+function summarizeErrors(names: readonly string[], errors: readonly string[]): string {
   const [first = ""] = errors;
   return names.length > 1 ? `${names.join(", ")}: ${first.slice(first.indexOf(" ") + 1)}` : first;
 }
 
-const RIGHTS =
+const SCRIPT_PERMISSION_FIX =
   "Add +eval and +evalsha to the user's ACL, or use a full-access token. Read-only tokens can't lock.";
 /** A digest that matches no script. */
-const NOBODYS = "0".repeat(40);
+const UNKNOWN_DIGEST = "0".repeat(40);
 
 /**
  * Checks that the server runs Lua scripts, because every change to a lock is made by a script. The client sends the
  * script's digest, or its source if the server hasn't cached the script.
  */
-export const scripts: Check = {
+export const scriptsCheck: Check = {
   id: "scripts",
   async run(context) {
-    const cures = {
-      "not-allowed": RIGHTS,
+    const fixByStatus = {
+      "not-allowed": SCRIPT_PERMISSION_FIX,
       "not-supported":
         "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
     };
-    const evaluated = await evaluate(context, "return 1");
-    if ("error" in evaluated) return refused(context.namespace, "error", evaluated.error, cures);
-    const missing = await context.database.ask(["EVALSHA", NOBODYS, "0"]);
-    if ("error" in missing && missing.error.includes("NOSCRIPT")) return success("EVAL and EVALSHA work");
-    if ("error" in missing) return refused(context.namespace, "error", missing.error, cures);
+    const evalReply = await evalScript(context, "return 1");
+    if ("error" in evalReply)
+      return rejectionFinding(context.namespace, "error", evalReply.error, fixByStatus);
+    const evalShaReply = await context.database.ask(["EVALSHA", UNKNOWN_DIGEST, "0"]);
+    if ("error" in evalShaReply && evalShaReply.error.includes("NOSCRIPT"))
+      return success("EVAL and EVALSHA work");
+    if ("error" in evalShaReply)
+      return rejectionFinding(context.namespace, "error", evalShaReply.error, fixByStatus);
     return problem(
       "error",
       "EVALSHA returns a result for a script that does not exist",
@@ -130,34 +133,35 @@ const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
  * Checks for `redis.sha1hex`, which custom Lua implementations may lack. Scripts use it to hash secret holder IDs and
  * the values in updates.
  */
-export const hashing: Check = {
+export const sha1Check: Check = {
   id: "sha1hex",
   optional: true,
   async run(context) {
-    const answer = await evaluate(context, "return redis.sha1hex('abc')");
-    if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
-    const without =
+    const reply = await evalScript(context, "return redis.sha1hex('abc')");
+    if ("result" in reply && reply.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
+    const impact =
       "Without sha1hex, locking works, but update(), inspect(), list(), jobs, and the dashboard fail.";
-    if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
-      return refused(context.namespace, "warning", answer.error);
+    if ("error" in reply && !/sha1hex|attempt to call/i.test(reply.error))
+      return rejectionFinding(context.namespace, "warning", reply.error);
     return {
       status: "not-supported",
       severity: "error",
-      found: "error" in answer ? answer.error : "redis.sha1hex returns an incorrect digest",
-      cure: `Use Redis 6.2 or newer, or Valkey. ${without}`,
+      found: "error" in reply ? reply.error : "redis.sha1hex returns an incorrect digest",
+      cure: `Use Redis 6.2 or newer, or Valkey. ${impact}`,
     };
   },
 };
 
 /** On Upstash, a script locks the whole database unless it starts with `allow-key-locking`. */
-export const keyLocking: Check = {
+export const keyLockingCheck: Check = {
   id: "key-locking",
   optional: true,
   async run(context) {
     const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
-    const answer = await evaluate(context, source, [context.key("flag")]);
-    if (!("error" in answer)) return success("scripts lock only the keys they declare");
-    if (!REFUSES_KEY_LOCKING.test(answer.error)) return refused(context.namespace, "warning", answer.error);
+    const reply = await evalScript(context, source, [context.key("flag")]);
+    if (!("error" in reply)) return success("scripts lock only the keys they declare");
+    if (!REFUSES_KEY_LOCKING.test(reply.error))
+      return rejectionFinding(context.namespace, "warning", reply.error);
     const { host } = context.database;
     return {
       status: "not-supported",
@@ -172,15 +176,15 @@ export const keyLocking: Check = {
 };
 
 /** Only `locks.list()`, `holdfast ls`, and the dashboard need SCAN. */
-export const listing: Check = {
+export const listCheck: Check = {
   id: "list",
   optional: true,
   async run(context) {
     const pattern = context.key("list");
-    const answer = await context.database.ask(["SCAN", "0", "MATCH", pattern, "COUNT", "1"]);
-    if (!("error" in answer)) return success("locks can be listed");
+    const reply = await context.database.ask(["SCAN", "0", "MATCH", pattern, "COUNT", "1"]);
+    if (!("error" in reply)) return success("locks can be listed");
     const cure = "Locking works, but locks cannot be listed.";
-    return refused(context.namespace, "warning", answer.error, {
+    return rejectionFinding(context.namespace, "warning", reply.error, {
       "not-allowed": "To list locks, add +scan to the Redis user's ACL. Locking works without it.",
       "not-supported": cure,
       unknown: cure,

@@ -2,48 +2,52 @@ import { HoldfastError, type Store } from "@holdfast/sdk";
 import { createCron } from "@holdfast/sdk/cron";
 import { isFirst } from "@holdfast/sdk/first";
 import { createOnce } from "@holdfast/sdk/once";
-import { type Check, type Context, type Finding, problem, success } from "../finding.ts";
+import { type Check, type CheckContext, type Finding, problem, success } from "../finding.ts";
 
 /** Short, so that the keys expire soon if they cannot be deleted. */
-const TIMES = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
+const SHORT_DURATIONS = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
 
 /** Delivers the work once. Each call uses a new client, to simulate a delivery on another server. */
-type Deliver = (context: Context, store: Store, work: () => void) => Promise<unknown>;
+type Deliver = (context: CheckContext, store: Store, fn: () => void) => Promise<unknown>;
 
-export const onceDuplicate = checkDuplicate(
+export const onceDuplicateCheck = createDuplicateCheck(
   "once",
   "once",
-  ({ namespace, name, keep, signal }, store, work) =>
-    createOnce({ store, namespace, waitUntil: keep })(name("once"), work, { ...TIMES, signal }),
+  ({ namespace, name, keep, signal }, store, fn) =>
+    createOnce({ store, namespace, waitUntil: keep })(name("once"), fn, { ...SHORT_DURATIONS, signal }),
 );
 
-export const jobDuplicate = checkDuplicate(
+export const jobDuplicateCheck = createDuplicateCheck(
   "jobs",
   "a job",
-  ({ namespace, name, keep, signal }, store, work) => {
-    const job = { ...TIMES, job: name("job"), occurrence: "only", signal };
-    return createCron({ store, namespace, waitUntil: keep }).run(job, work);
+  ({ namespace, name, keep, signal }, store, fn) => {
+    const job = { ...SHORT_DURATIONS, job: name("job"), occurrence: "only", signal };
+    return createCron({ store, namespace, waitUntil: keep }).run(job, fn);
   },
 );
 
-export const firstDuplicate = checkDuplicate("is-first", "isFirst", async (context, store, work) => {
-  const { namespace, name, signal } = context;
-  if (await isFirst(name("first"), { forMs: TIMES.keepForMs, store, namespace, signal })) work();
-});
+export const isFirstDuplicateCheck = createDuplicateCheck(
+  "is-first",
+  "isFirst",
+  async (context, store, fn) => {
+    const { namespace, name, signal } = context;
+    if (await isFirst(name("first"), { forMs: SHORT_DURATIONS.keepForMs, store, namespace, signal })) fn();
+  },
+);
 
 /** Checks that two deliveries run the work only once. This can fail even where locks work. */
-function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
+function createDuplicateCheck(id: string, feature: string, deliver: Deliver): Check {
   return {
     id,
     optional: true,
     needsConnection: true,
     async run(context) {
-      const store = await newSeparateStore(context);
+      const store = await createPrefixedStore(context);
       let runs = 0;
-      const work = () => void runs++;
+      const fn = () => void runs++;
       try {
-        await deliver(context, store, work);
-        await deliver(context, store, work);
+        await deliver(context, store, fn);
+        await deliver(context, store, fn);
       } catch (error) {
         if (!(error instanceof HoldfastError)) throw error;
         return describeFailure(context, feature, error);
@@ -63,18 +67,18 @@ function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
  * namespace's shared job list, and `doctor` later deletes every key it used. Without the prefix, that would delete the
  * application's job list.
  */
-async function newSeparateStore({ namespace, name, newStore }: Context): Promise<Store> {
+async function createPrefixedStore({ namespace, name, newStore }: CheckContext): Promise<Store> {
   const store = await newStore();
-  const separate = (key: string) => `${namespace}:${name("runs")}:${key}`;
+  const prefixKey = (key: string) => `${namespace}:${name("runs")}:${key}`;
   return {
     ...store,
-    run: (script, keys, args, options) => store.run(script, keys.map(separate), args, options),
+    run: (script, keys, args, options) => store.run(script, keys.map(prefixKey), args, options),
   };
 }
 
-function describeFailure({ database }: Context, feature: string, error: HoldfastError): Finding {
+function describeFailure({ database }: CheckContext, feature: string, error: HoldfastError): Finding {
   if (error.code !== "unauthorized")
-    return { status: "unknown", severity: "error", found: database.clean(error.message) };
+    return { status: "unknown", severity: "error", found: database.redact(error.message) };
   return {
     status: "not-allowed",
     severity: "warning",

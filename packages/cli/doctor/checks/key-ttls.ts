@@ -1,5 +1,12 @@
-import { evaluate } from "../database.ts";
-import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
+import { evalScript } from "../database.ts";
+import {
+  type Check,
+  type CheckContext,
+  type Finding,
+  problem,
+  rejectionFinding,
+  success,
+} from "../finding.ts";
 
 interface Payload {
   readonly what: string;
@@ -35,7 +42,7 @@ export const PAYLOADS: readonly Payload[] = [
  * TYPE, which the documented ACL doesn't allow. The script returns 1 on success, 0 if the restored key is incorrect, or
  * an error message.
  */
-const restoreAndRead = (dump: string) => `
+const buildRestoreScript = (dump: string) => `
 local made = redis.pcall('RESTORE', KEYS[1], '10000', '${dump}')
 if type(made) == 'table' and made.err then return made.err end
 local found = redis.pcall(ARGV[1], KEYS[1], ARGV[2])
@@ -50,11 +57,11 @@ return found == ARGV[3] and 1 or 0
  * Scripts can still work if RESTORE is unavailable. A faulty RESTORE is a bigger problem, because scripts assume that
  * the key is correct whenever the command succeeds.
  */
-export const lifetimes: Check = {
+export const keyTtlsCheck: Check = {
   id: "lifetimes",
   optional: true,
   async run(context) {
-    const findings = await Promise.all(PAYLOADS.map((payload, i) => findFault(context, payload, i)));
+    const findings = await Promise.all(PAYLOADS.map((payload, i) => checkPayload(context, payload, i)));
     return (
       findings.find((finding) => finding?.severity === "error") ??
       findings.find(Boolean) ??
@@ -63,13 +70,13 @@ export const lifetimes: Check = {
   },
 };
 
-async function findFault(
-  context: Context,
+async function checkPayload(
+  context: CheckContext,
   { what, dump, read }: Payload,
   index: number,
 ): Promise<Finding | undefined> {
-  const answer = await evaluate(context, restoreAndRead(dump), [context.key(`restored-${index}`)], read);
-  const outcome = "error" in answer ? answer.error : context.database.clean(String(answer.result));
+  const reply = await evalScript(context, buildRestoreScript(dump), [context.key(`restored-${index}`)], read);
+  const outcome = "error" in reply ? reply.error : context.database.redact(String(reply.result));
   if (outcome === "1") return undefined;
   if (outcome === "0")
     return problem(
@@ -77,7 +84,7 @@ async function findFault(
       `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
       "Use Redis 6.2+ or Valkey, or deny RESTORE in the ACL. Locks work without RESTORE, but not with a faulty one.",
     );
-  return refused(
+  return rejectionFinding(
     context.namespace,
     "warning",
     outcome,

@@ -4,7 +4,7 @@ import { type Check, success } from "../finding.ts";
  * Locks are safe with replicas, but the application's own reads under a lock may be stale. This check can't see the
  * replicas or the application's client, so it always gives advice.
  */
-export const readRegions: Check = {
+export const readRegionsCheck: Check = {
   id: "read-regions",
   optional: true,
   async run({ database }) {

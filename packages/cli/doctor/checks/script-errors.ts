@@ -1,4 +1,4 @@
-import { evaluate, readResult } from "../database.ts";
+import { evalScript, readResult } from "../database.ts";
 import { type Check, problem, success } from "../finding.ts";
 
 /** Runs a failing command that writes nothing. Returns "error" for a standard Redis error, or else the reply's type. */
@@ -15,16 +15,16 @@ return type(reply)
  * matter. But GET and the commands in a transaction can succeed with any string or nil. For those, an error returned as
  * a string would look like a value, and one returned as nil would look like a missing key.
  */
-export const scriptErrors: Check = {
+export const scriptErrorsCheck: Check = {
   id: "script-errors",
   optional: true,
   needsConnection: true,
   async run(context) {
-    const form = readResult(await evaluate(context, SCRIPT, [context.key("failing")]));
-    if (form === "error") return success("scripts can distinguish errors from values");
+    const replyType = readResult(await evalScript(context, SCRIPT, [context.key("failing")]));
+    if (replyType === "error") return success("scripts can distinguish errors from values");
     return problem(
       "error",
-      `redis.pcall returns an error as a plain ${form}`,
+      `redis.pcall returns an error as a plain ${replyType}`,
       "Use Redis 6.2 or newer, or Valkey. On this server, a failed read or write can look like a success.",
     );
   },

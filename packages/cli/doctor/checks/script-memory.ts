@@ -1,8 +1,8 @@
-import { evaluate } from "../database.ts";
-import { type Check, problem, refused, success } from "../finding.ts";
+import { evalScript } from "../database.ts";
+import { type Check, problem, rejectionFinding, success } from "../finding.ts";
 
 /** Allocates and retains ARGV[1] distinct 1 kB strings. */
-const ALLOCATE = `
+const ALLOCATE_SCRIPT = `
 local padding, kept = string.rep('x', 996), {}
 for i = 1, tonumber(ARGV[1]) do kept[i] = padding .. (1000 + i) end
 return #kept
@@ -17,7 +17,7 @@ return #kept
  *
  * `cure` is the advice to show if the server allows less.
  */
-const NEEDS = [
+const MEMORY_REQUIREMENTS = [
   { kB: 100, severity: "error", cure: "Any lock may fail. Raise the server's script memory limit." },
   {
     kB: 1400,
@@ -28,19 +28,19 @@ const NEEDS = [
 ] as const;
 
 /** Upstash limits script memory but doesn't document the limit or its error. */
-export const scriptMemory: Check = {
+export const scriptMemoryCheck: Check = {
   id: "script-memory",
   optional: true,
   async run(context) {
-    const allocate = (kB: number) => evaluate(context, ALLOCATE, [], [String(kB)]);
+    const allocate = (kB: number) => evalScript(context, ALLOCATE_SCRIPT, [], [String(kB)]);
     // Rule out errors unrelated to memory.
-    const control = await allocate(0);
-    if ("error" in control) return refused(context.namespace, "warning", control.error);
+    const baselineReply = await allocate(0);
+    if ("error" in baselineReply) return rejectionFinding(context.namespace, "warning", baselineReply.error);
     let bytes = 0;
-    for (const { kB, severity, cure } of NEEDS) {
-      const answer = await allocate(kB);
-      if ("error" in answer)
-        return problem(severity, `a script could not allocate ${kB / 1000} MB: ${answer.error}`, cure, {
+    for (const { kB, severity, cure } of MEMORY_REQUIREMENTS) {
+      const reply = await allocate(kB);
+      if ("error" in reply)
+        return problem(severity, `a script could not allocate ${kB / 1000} MB: ${reply.error}`, cure, {
           bytes,
         });
       bytes = kB * 1000;

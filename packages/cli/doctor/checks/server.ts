@@ -1,33 +1,40 @@
 import { proxyHint } from "../../proxy.ts";
-import { type Answer, NoAnswer, readInfo } from "../database.ts";
-import { type Check, classifyRefusal, type Finding, problem, refused, success } from "../finding.ts";
+import { type CommandReply, NoResponseError, readInfo } from "../database.ts";
+import {
+  type Check,
+  classifyRejection,
+  type Finding,
+  problem,
+  rejectionFinding,
+  success,
+} from "../finding.ts";
 
 const SAMPLES = 4;
 /**
  * A round trip longer than this suggests that the database is in another region. Within a region, a round trip takes a
  * few milliseconds, or longer on a busy machine.
  */
-const NEAR_MS = 50;
+const SAME_REGION_MAX_MS = 50;
 
-export const connection: Check = {
+export const connectionCheck: Check = {
   id: "connection",
   async run(context) {
     const { database } = context;
-    const times: number[] = [];
+    const roundTripTimes: number[] = [];
     for (let i = 0; i < SAMPLES; i++) {
-      const sent = performance.now();
-      const answer = await awaitAnswer(database.ask(["TIME"]));
-      if (answer instanceof NoAnswer)
+      const sentAt = performance.now();
+      const reply = await catchNoResponse(database.ask(["TIME"]));
+      if (reply instanceof NoResponseError)
         return {
           status: "unknown",
           severity: "error",
-          found: answer.message,
+          found: reply.message,
           cure: `Check the URL, and whether this machine can reach it.${proxyHint()}`,
         };
-      times.push(performance.now() - sent);
+      roundTripTimes.push(performance.now() - sentAt);
       // A permission error still proves the server responds. Another check reports it.
-      if ("error" in answer && !answer.error.startsWith("NOPERM"))
-        return refused(context.namespace, "error", answer.error, {
+      if ("error" in reply && !reply.error.startsWith("NOPERM"))
+        return rejectionFinding(context.namespace, "error", reply.error, {
           "not-allowed": "Check the token or password: copy it again from your database's console.",
           "not-supported": "Check the URL: it must have nothing after the host.",
           unknown: "Check the URL: it must point to a Redis REST endpoint, not a web page or console.",
@@ -38,20 +45,20 @@ export const connection: Check = {
       ? `Valkey ${info.get("valkey_version")}`
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
     // The first sample includes connection setup.
-    const roundTripMs = Math.min(...times.slice(1));
+    const roundTripMs = Math.min(...roundTripTimes.slice(1));
     const finding = success(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms round trip`, {
       roundTripMs: Number(roundTripMs.toFixed(2)),
       ...(server && { server }),
     });
-    if (roundTripMs <= NEAR_MS) return finding;
+    if (roundTripMs <= SAME_REGION_MAX_MS) return finding;
     const cure = `Each lock needs two requests, which take ${Math.round(2 * roundTripMs)} ms from this machine. Choose a database in the region where your code runs.`;
     return { ...finding, cure };
   },
 };
 
-function awaitAnswer(asked: Promise<Answer>): Promise<Answer | NoAnswer> {
-  return asked.catch((error) => {
-    if (error instanceof NoAnswer) return error;
+function catchNoResponse(request: Promise<CommandReply>): Promise<CommandReply | NoResponseError> {
+  return request.catch((error) => {
+    if (error instanceof NoResponseError) return error;
     throw error;
   });
 }
@@ -61,37 +68,37 @@ const CLOCK_SAMPLES = 3;
 const MAX_SKEW_MS = 5000;
 
 /** Checks the skew between the local and server clocks. Leases use only the server's clock, but jobs use both. */
-export const clock: Check = {
+export const clockCheck: Check = {
   id: "clock",
   optional: true,
   async run(context) {
     const { database } = context;
     let best = { roundTripMs: Number.POSITIVE_INFINITY, aheadMs: 0 };
     for (let i = 0; i < CLOCK_SAMPLES; i++) {
-      const sent = Date.now();
-      const answer = await database.ask(["TIME"]);
-      const received = Date.now();
-      if ("error" in answer)
-        return refused(context.namespace, "error", answer.error, {
+      const sentAt = Date.now();
+      const reply = await database.ask(["TIME"]);
+      const receivedAt = Date.now();
+      if ("error" in reply)
+        return rejectionFinding(context.namespace, "error", reply.error, {
           "not-allowed": "Add +time to the Redis user's ACL.",
           "not-supported": "Use a server that supports the TIME command. Leases require it.",
         });
-      const [seconds, micros] = (answer.result as unknown[]).map(Number);
-      const server = (seconds ?? Number.NaN) * 1000 + (micros ?? Number.NaN) / 1000;
-      if (!Number.isFinite(server))
+      const [seconds, micros] = (reply.result as unknown[]).map(Number);
+      const serverTimeMs = (seconds ?? Number.NaN) * 1000 + (micros ?? Number.NaN) / 1000;
+      if (!Number.isFinite(serverTimeMs))
         return problem("error", "TIME did not return a valid time", "Connect directly to the server.");
-      const roundTripMs = received - sent;
+      const roundTripMs = receivedAt - sentAt;
       if (roundTripMs < best.roundTripMs)
-        best = { roundTripMs, aheadMs: Math.round(server - (sent + received) / 2) };
+        best = { roundTripMs, aheadMs: Math.round(serverTimeMs - (sentAt + receivedAt) / 2) };
     }
     const { aheadMs, roundTripMs } = best;
     const data = { serverAheadMs: aheadMs, uncertainMs: Math.ceil(roundTripMs / 2) + 1 };
-    const apart = Math.abs(aheadMs);
-    if (apart <= MAX_SKEW_MS)
-      return success(`within ${Math.max(apart, data.uncertainMs)} ms of this machine's clock`, data);
+    const skewMs = Math.abs(aheadMs);
+    if (skewMs <= MAX_SKEW_MS)
+      return success(`within ${Math.max(skewMs, data.uncertainMs)} ms of this machine's clock`, data);
     return problem(
       "warning",
-      `${(apart / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's clock`,
+      `${(skewMs / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's clock`,
       "Sync the clocks with NTP. Locks aren't affected, but a job may be matched to the wrong scheduled time.",
       data,
     );
@@ -99,14 +106,14 @@ export const clock: Check = {
 };
 
 /** Lock keys have a TTL, so a server low on memory may evict one and grant the lock twice. */
-export const eviction: Check = {
+export const evictionCheck: Check = {
   id: "eviction",
   optional: true,
   async run({ database }) {
     const info = await readInfo(database, "memory");
-    const policy = info?.get("maxmemory_policy") ?? (await configured("maxmemory-policy"));
-    const limit = info?.get("maxmemory") ?? (await configured("maxmemory"));
-    if (typeof policy !== "string") return hidden(policy, database.host);
+    const policy = info?.get("maxmemory_policy") ?? (await readConfig("maxmemory-policy"));
+    const limit = info?.get("maxmemory") ?? (await readConfig("maxmemory"));
+    if (typeof policy !== "string") return unreadablePolicyFinding(policy, database.host);
     if (policy === "noeviction") return success("keys are never evicted (noeviction)", { policy });
     const limited = limit !== "0";
     return problem(
@@ -118,19 +125,19 @@ export const eviction: Check = {
       { policy, limited },
     );
 
-    async function configured(name: string): Promise<string | { error: string }> {
-      const answer = await database.ask(["CONFIG", "GET", name]);
-      if ("error" in answer) return answer;
-      const value = Array.isArray(answer.result) ? answer.result[1] : undefined;
+    async function readConfig(name: string): Promise<string | { error: string }> {
+      const reply = await database.ask(["CONFIG", "GET", name]);
+      if ("error" in reply) return reply;
+      const value = Array.isArray(reply.result) ? reply.result[1] : undefined;
       return typeof value === "string" ? value : { error: "the server doesn't report this setting" };
     }
   },
 };
 
-function hidden({ error }: { readonly error: string }, host: string): Finding {
-  const where =
+function unreadablePolicyFinding({ error }: { readonly error: string }, host: string): Finding {
+  const advice =
     host === "Upstash"
       ? "Check the Upstash console: under Configuration, Eviction must be off."
       : "Ask the server's administrator to confirm that maxmemory-policy is noeviction.";
-  return { status: classifyRefusal(error), severity: "warning", found: error, cure: where };
+  return { status: classifyRejection(error), severity: "warning", found: error, cure: advice };
 }

@@ -2,16 +2,16 @@ import { Redis, type RedisConfigNodejs } from "@upstash/redis";
 import { afterAll, afterEach, beforeAll, beforeEach, describe } from "vitest";
 import { realRedis } from "../../testing/node/index.ts";
 import type { Gateway, GatewayOptions } from "../index.ts";
-import { startTestGateway, TOKEN, type Wire } from "../test-client.ts";
+import { type RestClient, startTestGateway, TOKEN } from "../test-client.ts";
 
 /** A gateway and its engine, available while tests run. Each test starts with an empty database. */
 export interface Fixture {
   readonly gateway: Gateway;
-  readonly wire: Wire;
-  readonly admin: Wire;
+  readonly wire: RestClient;
+  readonly admin: RestClient;
 }
 
-export const ADMIN = "conformance-admin";
+export const ADMIN_TOKEN = "conformance-admin";
 
 /** The embedded engines: WebAssembly, which only needs Node, and the commonly installed `redis-server`. */
 export const ENGINES = [
@@ -20,7 +20,7 @@ export const ENGINES = [
 ];
 
 /** Runs the tests against each engine, on separate gateways with faults enabled. */
-export function onEveryEngine(
+export function describeEachEngine(
   title: string,
   tests: (fixture: Fixture) => void,
   options: Omit<GatewayOptions, "port" | "redisUrl" | "redisServer"> = {},
@@ -29,8 +29,13 @@ export function onEveryEngine(
     describe(`${title} [${name}]`, () => {
       const server = {} as Fixture;
       beforeAll(async () => {
-        const gateway = await startTestGateway({ faults: true, adminToken: ADMIN, ...options, ...engine });
-        Object.assign(server, { gateway, wire: gateway.wire, admin: gateway.wire.as(ADMIN) });
+        const gateway = await startTestGateway({
+          faults: true,
+          adminToken: ADMIN_TOKEN,
+          ...options,
+          ...engine,
+        });
+        Object.assign(server, { gateway, wire: gateway.wire, admin: gateway.wire.as(ADMIN_TOKEN) });
       });
       beforeEach(async () => {
         await server.gateway.command("FLUSHALL");
@@ -43,5 +48,5 @@ export function onEveryEngine(
   }
 }
 
-export const redisClient = (server: Fixture, config: Partial<RedisConfigNodejs> = {}): Redis =>
-  new Redis({ url: server.gateway.url, token: TOKEN, ...config });
+export const redisClient = (fixture: Fixture, config: Partial<RedisConfigNodejs> = {}): Redis =>
+  new Redis({ url: fixture.gateway.url, token: TOKEN, ...config });

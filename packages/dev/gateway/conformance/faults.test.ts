@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from "vitest";
 import { openStream, TOKEN } from "../test-client.ts";
-import { ADMIN, onEveryEngine } from "./engines.ts";
+import { ADMIN_TOKEN, describeEachEngine } from "./engines.ts";
 
 const SET = ["SET", "key", "value"];
 
-onEveryEngine("gateway fault injection", (server) => {
+describeEachEngine("gateway fault injection", (server) => {
   const faults = () => server.gateway.faults;
   const stored = () => server.gateway.command("GET", "key");
   const set = (signal?: AbortSignal) => server.wire.ask("/", { body: SET, ...(signal && { signal }) });
@@ -125,7 +125,7 @@ onEveryEngine("gateway fault injection", (server) => {
     for (const [wire, query] of [
       [server.wire, ""],
       [server.wire, `?_token=${TOKEN}`],
-      [server.wire.as(undefined), `?_token=${ADMIN}`],
+      [server.wire.as(undefined), `?_token=${ADMIN_TOKEN}`],
     ] as const)
       expect((await wire.ask(`/admin/faults${query}`, { body })).status).toBe(401);
     expect(await statuses(1)).toEqual([200]);

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { onEveryEngine } from "./engines.ts";
+import { describeEachEngine } from "./engines.ts";
 
 const flagged = (body: string): string => `#!lua flags=allow-key-locking\n${body}`;
 const sha1 = (text: string): string => createHash("sha1").update(text).digest("hex");
@@ -9,7 +9,7 @@ const dynamic = (key: string) => ({
 });
 const INCR = "return redis.call('INCR', ARGV[1])";
 
-onEveryEngine("the allow-key-locking script flag", (server) => {
+describeEachEngine("the allow-key-locking script flag", (server) => {
   const evaluate = async (script: string, key: string, ...args: string[]) =>
     (await server.wire.run("EVAL", script, "1", key, ...args)).json;
 
@@ -197,7 +197,7 @@ onEveryEngine("the allow-key-locking script flag", (server) => {
   });
 });
 
-onEveryEngine(
+describeEachEngine(
   "a gateway with strictKeyLocking: true",
   (server) => {
     it.each([
@@ -242,7 +242,7 @@ onEveryEngine(
   { strictKeyLocking: true },
 );
 
-onEveryEngine(
+describeEachEngine(
   "a gateway with declaredKeysOnly: false",
   (server) => {
     const evaluate = async (script: string, key: string, built: string) =>

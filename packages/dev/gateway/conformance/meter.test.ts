@@ -1,10 +1,10 @@
 import { beforeEach, expect, it } from "vitest";
 import { openStream } from "../test-client.ts";
-import { onEveryEngine, redisClient } from "./engines.ts";
+import { describeEachEngine, redisClient } from "./engines.ts";
 
 const SCRIPT = "redis.call('TIME') redis.call('GET', KEYS[1]) return redis.call('SET', KEYS[1], ARGV[1])";
 
-onEveryEngine("the gateway's usage meter", (server) => {
+describeEachEngine("the gateway's usage meter", (server) => {
   const read = () => server.gateway.meter.read();
   const billed = async (): Promise<number> => (await read()).billedCommands;
 

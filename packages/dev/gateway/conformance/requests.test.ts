@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { type Ask, TOKEN } from "../test-client.ts";
-import { onEveryEngine } from "./engines.ts";
+import { type RequestOptions, TOKEN } from "../test-client.ts";
+import { describeEachEngine } from "./engines.ts";
 
 const hex = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString("hex");
 const SET = ["SET", "key", "value"];
 
-onEveryEngine("gateway REST request handling", (server) => {
+describeEachEngine("gateway REST request handling", (server) => {
   /** Returns the stored bytes as hex. */
   const stored = async (key: string): Promise<string> => {
-    const { json } = await server.wire.run64("GET", key);
+    const { json } = await server.wire.runBase64("GET", key);
     return Buffer.from((json as { result: string }).result, "base64").toString("hex");
   };
 
@@ -19,7 +19,7 @@ onEveryEngine("gateway REST request handling", (server) => {
     expect((await nameless.ask(`/ping?_token=${TOKEN}`)).json).toEqual({ result: "PONG" });
   });
 
-  it.each<[string, string | undefined, string, Ask?]>([
+  it.each<[string, string | undefined, string, RequestOptions?]>([
     ["no token", undefined, "/set/key/value"],
     ["a wrong token", "wrong", "/set/key/value"],
     ["a prefix of the token", TOKEN.slice(0, -1), "/set/key/value"],
@@ -57,7 +57,7 @@ onEveryEngine("gateway REST request handling", (server) => {
   });
 
   const everyByte = Uint8Array.from({ length: 256 }, (_, i) => i);
-  it.each<[string, string, string, string | Uint8Array, Ask?]>([
+  it.each<[string, string, string, string | Uint8Array, RequestOptions?]>([
     ["decodes percent-encoded segments", "/set/a%2Fb%20c/v%C3%A9%3F", "a/b c", "vé?"],
     ["keeps plus signs and dots", "/set/a+b/..x..", "a+b", "..x.."],
     ["keeps bytes that aren't valid UTF-8", "/set/key/%FF%00%FE", "key", Uint8Array.of(255, 0, 254)],

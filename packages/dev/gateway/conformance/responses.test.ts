@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Answer } from "../test-client.ts";
-import { onEveryEngine } from "./engines.ts";
+import type { TestResponse } from "../test-client.ts";
+import { describeEachEngine } from "./engines.ts";
 
 const BASE64 = { "Upstash-Encoding": "base64" };
 const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
@@ -15,11 +15,11 @@ const encoded = (result: unknown): unknown =>
       : result;
 const lua = (source: string) => ["EVAL", source, "0"];
 
-onEveryEngine(
+describeEachEngine(
   "gateway REST responses",
   (server) => {
     it("every response has a JSON body, a JSON content type, and a unique sync token, even for errors", async () => {
-      const answers: Answer[] = await Promise.all([
+      const answers: TestResponse[] = await Promise.all([
         server.wire.run("PING"),
         server.wire.run("NO-SUCH-COMMAND"),
         server.wire.run("SELECT", "1"),
@@ -74,12 +74,12 @@ onEveryEngine(
           ["XADD", "stream", "1-1", "field", "value"],
         ]);
         expect((await server.wire.run(...command)).json).toEqual({ result });
-        expect((await server.wire.run64(...command)).json).toEqual({ result: encoded(result) });
+        expect((await server.wire.runBase64(...command)).json).toEqual({ result: encoded(result) });
       },
     );
 
     it("a top-level OK result is never base64-encoded, because clients don't decode it", async () => {
-      expect((await server.wire.run64(...SET)).json).toEqual({ result: "OK" });
+      expect((await server.wire.runBase64(...SET)).json).toEqual({ result: "OK" });
       const items = [{ result: "OK" }, { result: encoded("value") }];
       expect((await server.wire.pipeline([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
       expect((await server.wire.multiExec([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
@@ -125,7 +125,7 @@ onEveryEngine(
         await server.wire.run(...SET);
         const { status, json } = await server.wire.run(...command);
         expect([status, json]).toStrictEqual([400, { error }]);
-        expect((await server.wire.run64(...command)).json, "never in base64").toEqual({ error });
+        expect((await server.wire.runBase64(...command)).json, "never in base64").toEqual({ error });
         const batch = await server.wire.pipeline([command, ["GET", "key"], ["GET", "none"]]);
         expect([batch.status, batch.json]).toStrictEqual([
           200,
@@ -149,7 +149,7 @@ onEveryEngine(
   { maxRequestBytes: 2 ** 20 },
 );
 
-onEveryEngine("a gateway transaction (/multi-exec)", (server) => {
+describeEachEngine("a gateway transaction (/multi-exec)", (server) => {
   it("returns one result per command, with an error for each command that fails at run time", async () => {
     const commands = [
       SET,

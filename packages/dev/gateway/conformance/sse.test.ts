@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { openStream } from "../test-client.ts";
-import { onEveryEngine } from "./engines.ts";
+import { describeEachEngine } from "./engines.ts";
 
-onEveryEngine("a gateway event stream", (server) => {
+describeEachEngine("a gateway event stream", (server) => {
   const publish = (channel: string, message: string): Promise<unknown> =>
     server.gateway.command("PUBLISH", channel, message);
 
@@ -81,7 +81,7 @@ const tokens = [
   { name: "dashboard", token: "token-of-dashboard", access: "read-only" },
 ] as const;
 
-onEveryEngine(
+describeEachEngine(
   "gateway access tokens",
   (server) => {
     const dashboard = () => server.wire.as("token-of-dashboard");

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
 import type { Fault } from "../index.ts";
-import { onEveryEngine } from "./engines.ts";
+import { describeEachEngine } from "./engines.ts";
 
 const TIMED_OUT = "ERR Error running script: execution timed out";
 const REFUSED = "ERR The user executing the script can't publish to the channel mentioned in the command";
@@ -10,7 +10,7 @@ const PUBLISHES = "redis.call('SET', KEYS[1], 'x') return redis.call('PUBLISH', 
 const PUSHES = "for i = 1, 3 do redis.call('RPUSH', KEYS[1], i) end return {'done', false, 7}";
 const DONE = { result: ["done", null, 7] };
 
-onEveryEngine("fault injection in Lua scripts", (server) => {
+describeEachEngine("fault injection in Lua scripts", (server) => {
   const stop = (fault: Omit<Fault, "action"> = {}) =>
     server.gateway.faults.inject({ action: "stop-script", ...fault });
   const refusePublish = (times = 1) => server.gateway.faults.inject({ action: "refuse-publish", times });
@@ -169,7 +169,7 @@ onEveryEngine("fault injection in Lua scripts", (server) => {
   });
 });
 
-onEveryEngine("an ACL user without channel permissions", (server) => {
+describeEachEngine("an ACL user without channel permissions", (server) => {
   it("gets a permission error from Redis when publishing from a script or subscribing", async () => {
     await server.gateway.command("ACL", "SETUSER", "default", "resetchannels");
     try {

@@ -1,13 +1,13 @@
 import type { Redis } from "@upstash/redis";
 import { afterEach, describe, expect, it } from "vitest";
-import { onEveryEngine, redisClient } from "./engines.ts";
+import { describeEachEngine, redisClient } from "./engines.ts";
 
 /** All client settings that affect sending commands and decoding responses. */
 const settings = [true, false].flatMap((enableAutoPipelining) =>
   (["base64", false] as const).map((responseEncoding) => ({ enableAutoPipelining, responseEncoding })),
 );
 
-onEveryEngine("the @upstash/redis client against the gateway", (server) => {
+describeEachEngine("the @upstash/redis client against the gateway", (server) => {
   describe.each(settings)("with %j", (config) => {
     it("returns strings, numbers, objects and null unchanged", async () => {
       const redis = redisClient(server, config);
@@ -70,7 +70,7 @@ onEveryEngine("the @upstash/redis client against the gateway", (server) => {
 
 type Subscriber = ReturnType<Redis["subscribe"]>;
 
-onEveryEngine("an @upstash/redis Subscriber against the gateway", (server) => {
+describeEachEngine("an @upstash/redis Subscriber against the gateway", (server) => {
   const wait = { timeout: 3_000, interval: 10 };
   const open: Subscriber[] = [];
   afterEach(async () => {

@@ -18,17 +18,17 @@ export class EngineUnavailableError extends Error {
 const CONNECT_TIMEOUT_MS = 5_000;
 
 export interface ConnectionOptions {
-  /** Called when commands are pending and no reply has arrived for `silenceMs`. */
-  onSilence: () => void;
-  silenceMs: number;
+  /** Called when commands are pending and no reply has arrived for `replyTimeoutMs`. */
+  onReplyTimeout: () => void;
+  replyTimeoutMs: number;
 }
 
-interface Pending {
+interface PendingCommand {
   readonly resolve: (reply: Reply) => void;
   readonly reject: (error: Error) => void;
 }
 
-export const greeting = (url: string): readonly (readonly string[])[] => {
+export const handshakeCommands = (url: string): readonly (readonly string[])[] => {
   const { username, password, pathname } = new URL(url);
   const database = decodeURIComponent(pathname.slice(1));
   const user = username === "" ? [] : [decodeURIComponent(username)];
@@ -42,26 +42,26 @@ export const greeting = (url: string): readonly (readonly string[])[] => {
 export class Connection implements CommandRunner {
   readonly #socket: Socket;
   readonly #options: ConnectionOptions | undefined;
-  readonly #pending: Pending[] = [];
-  #silence: NodeJS.Timeout | undefined;
+  readonly #pending: PendingCommand[] = [];
+  #replyTimer: NodeJS.Timeout | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
-  #ending = "the Redis server closed the connection before it replied; the command may have run";
+  #closeReason = "the Redis server closed the connection before it replied; the command may have run";
 
   private constructor(socket: Socket, options?: ConnectionOptions) {
     this.#socket = socket;
     this.#options = options;
-    const reader = new ReplyReader((reply) => this.#received(reply));
+    const reader = new ReplyReader((reply) => this.#handleReply(reply));
     socket.on("data", (chunk: Buffer) => {
       try {
         reader.read(chunk);
       } catch (error) {
-        this.#ending = `the Redis server cannot be used: ${(error as Error).message}`;
+        this.#closeReason = `the Redis server cannot be used: ${(error as Error).message}`;
         socket.destroy();
       }
     });
     socket.on("close", () => {
-      clearTimeout(this.#silence);
-      for (const { reject } of this.#pending.splice(0)) reject(new EngineUnavailableError(this.#ending));
+      clearTimeout(this.#replyTimer);
+      for (const { reject } of this.#pending.splice(0)) reject(new EngineUnavailableError(this.#closeReason));
     });
   }
 
@@ -69,11 +69,11 @@ export class Connection implements CommandRunner {
   static async open(url: string, options?: ConnectionOptions): Promise<Connection> {
     try {
       const connection = new Connection(await openSocket(new URL(url)), options);
-      const answers = await Promise.all(greeting(url).map((command) => connection.send(command)));
-      const refused = answers.find((answer) => answer instanceof Error);
-      if (refused === undefined) return connection;
+      const replies = await Promise.all(handshakeCommands(url).map((command) => connection.send(command)));
+      const errorReply = replies.find((reply) => reply instanceof Error);
+      if (errorReply === undefined) return connection;
       connection.close();
-      throw refused;
+      throw errorReply;
     } catch (cause) {
       const { message, code } = cause as NodeJS.ErrnoException;
       // If the host has multiple addresses, the error's message is empty, so fall back to its code.
@@ -97,7 +97,7 @@ export class Connection implements CommandRunner {
           new EngineUnavailableError("the Redis server closed the connection; the command did not run"),
         );
       this.#pending.push({ resolve, reject });
-      if (this.#pending.length === 1) this.#listen();
+      if (this.#pending.length === 1) this.#restartReplyTimer();
       this.#write(args);
     });
   }
@@ -108,7 +108,7 @@ export class Connection implements CommandRunner {
    *
    * @throws ErrorReply if the command is rejected.
    */
-  async follow(command: readonly string[], onReply: (reply: Reply) => void): Promise<void> {
+  async streamReplies(command: readonly string[], onReply: (reply: Reply) => void): Promise<void> {
     this.#onReply = onReply;
     const reply = await this.send(command);
     if (reply instanceof Error) throw reply;
@@ -121,13 +121,13 @@ export class Connection implements CommandRunner {
 
   /** Closes the connection immediately, rejecting pending commands. */
   close(): void {
-    clearTimeout(this.#silence);
+    clearTimeout(this.#replyTimer);
     this.#socket.destroy();
   }
 
-  #received(reply: Reply): void {
+  #handleReply(reply: Reply): void {
     this.#pending.shift()?.resolve(reply);
-    this.#listen();
+    this.#restartReplyTimer();
     if (!(reply instanceof Error)) this.#onReply?.(reply);
   }
 
@@ -141,10 +141,10 @@ export class Connection implements CommandRunner {
   }
 
   /** Restarts the reply timeout if commands are pending. */
-  #listen(): void {
-    clearTimeout(this.#silence);
+  #restartReplyTimer(): void {
+    clearTimeout(this.#replyTimer);
     if (this.#pending.length === 0 || !this.#options) return;
-    this.#silence = setTimeout(this.#options.onSilence, this.#options.silenceMs);
+    this.#replyTimer = setTimeout(this.#options.onReplyTimeout, this.#options.replyTimeoutMs);
   }
 }
 
@@ -156,7 +156,7 @@ const openSocket = ({ protocol, hostname, port }: URL): Promise<Socket> =>
       protocol === "rediss:"
         ? connectTls({ ...address, ...(isIP(host) === 0 && { servername: host }) })
         : connectTcp(address);
-    const deadline = setTimeout(
+    const connectTimer = setTimeout(
       () => socket.destroy(new Error("no response within 5 seconds")),
       CONNECT_TIMEOUT_MS,
     );
@@ -166,8 +166,8 @@ const openSocket = ({ protocol, hostname, port }: URL): Promise<Socket> =>
     // when their pending commands reject.
     socket.on("error", reject);
     socket.once(protocol === "rediss:" ? "secureConnect" : "connect", () => {
-      clearTimeout(deadline);
+      clearTimeout(connectTimer);
       resolve(socket);
     });
-    socket.once("close", () => clearTimeout(deadline));
+    socket.once("close", () => clearTimeout(connectTimer));
   });

@@ -40,9 +40,9 @@ export class EmbeddedValkey {
 
   async #start(): Promise<string> {
     try {
-      const ended = this.#server;
+      const previousServer = this.#server;
       this.#server = undefined;
-      await ended?.stop();
+      await previousServer?.stop();
       if (this.#closed) throw new Error("the gateway is closed");
       this.#server = await startLocalServer(this.#program);
       const { url } = this.#server;

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../testing/node/index.ts";
 import { ENGINES } from "../conformance/engines.ts";
 import { type GatewayOptions, startGateway } from "../index.ts";
-import { isAlive, startTestGateway, type TestGateway, untilBusy } from "../test-client.ts";
+import { isAlive, startTestGateway, type TestGateway, waitUntilBusy } from "../test-client.ts";
 
 const ENDLESS = "while true do end";
 const open: TestGateway[] = [];
@@ -37,7 +37,7 @@ describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name:
     const gateway = await start();
     const before = enginesOf(process.pid);
     const inFlight = gateway.wire.run("EVAL", ENDLESS, 0);
-    await untilBusy(gateway);
+    await waitUntilBusy(gateway);
     for (const pid of before) process.kill(pid, "SIGKILL");
     expect(await inFlight).toMatchObject({
       status: 503,

@@ -7,45 +7,45 @@ import {
   Connection,
   type ConnectionOptions,
   EngineUnavailableError,
-  greeting,
+  handshakeCommands,
 } from "./connection.ts";
 import { EmbeddedValkey } from "./embedded.ts";
 
 /** Maximum idle connections kept for requests that need a dedicated one. */
 const IDLE_CONNECTIONS = 4;
 /** A healthy engine responds to PING within this time, even on a busy machine. */
-const PROBE_MS = 1_000;
+const PROBE_TIMEOUT_MS = 1_000;
 const CONNECT_ATTEMPTS = 20;
-const CONNECT_PAUSE_MS = 25;
+const CONNECT_RETRY_DELAY_MS = 25;
 
 type EngineOptions = Pick<GatewayOptions, "redisUrl" | "redisServer"> & { engineTimeoutMs: number };
 
 export interface CommandEngine {
   /** The connection for all normal commands. */
   shared(): Promise<CommandRunner>;
-  /** Runs `use` with exclusive access to a connection. */
-  isolated<T>(use: (connection: CommandRunner) => Promise<T>): Promise<T>;
+  /** Runs `fn` with exclusive access to a connection. */
+  withDedicatedConnection<T>(fn: (connection: CommandRunner) => Promise<T>): Promise<T>;
   /** Runs an internal command, which isn't metered. */
-  own(connection: CommandRunner, args: readonly Argument[]): Promise<Reply>;
+  sendInternal(connection: CommandRunner, args: readonly Argument[]): Promise<Reply>;
 }
 
 export class Engine implements CommandEngine {
   readonly kind: "embedded" | "redis";
   readonly #options: EngineOptions;
   readonly #embedded: EmbeddedValkey | undefined;
-  #shared: Promise<Connection> | undefined;
-  #idle: Connection[] = [];
-  #all = new Set<Connection>();
+  #sharedConnection: Promise<Connection> | undefined;
+  #idleConnections: Connection[] = [];
+  #openConnections = new Set<Connection>();
   #closed = false;
   /** The number of internal commands the current engine has run. */
-  ownCalls = 0;
+  internalCalls = 0;
 
   constructor(options: EngineOptions) {
     this.#options = options;
     this.kind = options.redisUrl === undefined ? "embedded" : "redis";
     if (options.redisUrl !== undefined) return;
     this.#embedded = new EmbeddedValkey(options.redisServer, () => {
-      this.ownCalls = 1;
+      this.internalCalls = 1;
     });
   }
 
@@ -55,22 +55,23 @@ export class Engine implements CommandEngine {
 
   /** Reconnects if the connection was lost. */
   shared(): Promise<Connection> {
-    if (this.#shared === undefined) {
-      const opening = this.open();
-      this.#shared = opening;
-      const forget = () => {
-        if (this.#shared === opening) this.#shared = undefined;
+    if (this.#sharedConnection === undefined) {
+      const connectionPromise = this.open();
+      this.#sharedConnection = connectionPromise;
+      const clearShared = () => {
+        if (this.#sharedConnection === connectionPromise) this.#sharedConnection = undefined;
       };
-      opening.then((connection) => connection.onClose(forget), forget);
+      connectionPromise.then((connection) => connection.onClose(clearShared), clearShared);
     }
-    return this.#shared;
+    return this.#sharedConnection;
   }
 
-  async isolated<T>(use: (connection: Connection) => Promise<T>): Promise<T> {
-    const connection = this.#idle.pop() ?? (await this.open());
+  async withDedicatedConnection<T>(fn: (connection: Connection) => Promise<T>): Promise<T> {
+    const connection = this.#idleConnections.pop() ?? (await this.open());
     try {
-      const result = await use(connection);
-      if (connection.isOpen && this.#idle.length < IDLE_CONNECTIONS) this.#idle.push(connection);
+      const result = await fn(connection);
+      if (connection.isOpen && this.#idleConnections.length < IDLE_CONNECTIONS)
+        this.#idleConnections.push(connection);
       else connection.close();
       return result;
     } catch (error) {
@@ -84,40 +85,40 @@ export class Engine implements CommandEngine {
   async open(): Promise<Connection> {
     if (this.#closed) throw new EngineUnavailableError("the gateway is closed");
     const connection: Connection = await this.#connect({
-      silenceMs: this.#options.engineTimeoutMs,
-      onSilence: () => void this.#silent(connection),
+      replyTimeoutMs: this.#options.engineTimeoutMs,
+      onReplyTimeout: () => void this.#handleReplyTimeout(connection),
     });
-    this.#all.add(connection);
+    this.#openConnections.add(connection);
     connection.onClose(() => {
-      this.#all.delete(connection);
-      this.#idle = this.#idle.filter((idle) => idle !== connection);
+      this.#openConnections.delete(connection);
+      this.#idleConnections = this.#idleConnections.filter((idle) => idle !== connection);
     });
     if (this.#closed) connection.close();
     return connection;
   }
 
-  own(connection: CommandRunner, args: readonly Argument[]): Promise<Reply> {
-    this.ownCalls++;
+  sendInternal(connection: CommandRunner, args: readonly Argument[]): Promise<Reply> {
+    this.internalCalls++;
     return connection.send(args);
   }
 
   /** Replaces an embedded engine with an empty one. With `redisUrl`, closes all connections and reconnects. */
   async restart(): Promise<void> {
-    this.#drop();
+    this.#closeConnections();
     await this.#embedded?.restart();
     await this.shared();
   }
 
   async close(): Promise<void> {
     this.#closed = true;
-    this.#drop();
+    this.#closeConnections();
     await this.#embedded?.close();
   }
 
   async #connect(options: ConnectionOptions): Promise<Connection> {
     if (!this.#embedded) {
       const url = this.#options.redisUrl as string;
-      this.ownCalls += greeting(url).length;
+      this.internalCalls += handshakeCommands(url).length;
       return Connection.open(url, options);
     }
     // After a crash, `url()` returns the dead server's URL until its exit is reported, so retry refused connections.
@@ -127,32 +128,32 @@ export class Engine implements CommandEngine {
         return await Connection.open(url, options);
       } catch (error) {
         if (attempt === CONNECT_ATTEMPTS || this.#closed) throw error;
-        await sleep(CONNECT_PAUSE_MS, undefined, { ref: false });
+        await sleep(CONNECT_RETRY_DELAY_MS, undefined, { ref: false });
       }
     }
   }
 
-  #drop(): void {
-    this.#shared = undefined;
-    this.#idle = [];
-    for (const connection of this.#all) connection.close();
-    this.#all.clear();
+  #closeConnections(): void {
+    this.#sharedConnection = undefined;
+    this.#idleConnections = [];
+    for (const connection of this.#openConnections) connection.close();
+    this.#openConnections.clear();
   }
 
   /** Handles a command that got no reply in time. Either it's a blocking command (WAIT), or the engine is stuck. */
-  async #silent(connection: Connection): Promise<void> {
+  async #handleReplyTimeout(connection: Connection): Promise<void> {
     connection.close();
     // If the engine doesn't respond to PING either, it's stuck, for example in a script's infinite loop. Restart it,
     // which is only possible for an embedded engine.
-    if (!this.#embedded || this.#closed || (await this.#answers())) return;
+    if (!this.#embedded || this.#closed || (await this.#isResponsive())) return;
     if (!this.#closed) await this.restart().catch(() => {});
   }
 
-  async #answers(): Promise<boolean> {
-    const answered = this.open().then(async (probe) => {
-      const reply = await this.own(probe, ["PING"]).finally(() => probe.close());
+  async #isResponsive(): Promise<boolean> {
+    const pingSucceeded = this.open().then(async (probe) => {
+      const reply = await this.sendInternal(probe, ["PING"]).finally(() => probe.close());
       return !(reply instanceof Error);
     });
-    return Promise.race([answered, sleep(PROBE_MS, false, { ref: false })]).catch(() => false);
+    return Promise.race([pingSucceeded, sleep(PROBE_TIMEOUT_MS, false, { ref: false })]).catch(() => false);
   }
 }

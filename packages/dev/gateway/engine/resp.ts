@@ -17,9 +17,9 @@ export class ReplyReader {
   #chunks: Buffer[] = [];
   #length = 0;
   /** Bytes needed to parse the next part of a reply. */
-  #needed = 0;
+  #bytesNeeded = 0;
   /** Incomplete arrays, outermost first. */
-  readonly #open: { readonly items: Reply[]; readonly length: number }[] = [];
+  readonly #openArrays: { readonly items: Reply[]; readonly length: number }[] = [];
 
   constructor(onReply: (reply: Reply) => void) {
     this.#onReply = onReply;
@@ -29,23 +29,23 @@ export class ReplyReader {
   read(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#length += chunk.length;
-    if (this.#length < this.#needed) return;
+    if (this.#length < this.#bytesNeeded) return;
     const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
-    this.#needed = 0;
-    let at = 0;
-    while (this.#needed === 0 && at < bytes.length) at = this.#part(bytes, at);
-    const rest = bytes.subarray(at);
+    this.#bytesNeeded = 0;
+    let offset = 0;
+    while (this.#bytesNeeded === 0 && offset < bytes.length) offset = this.#readPart(bytes, offset);
+    const rest = bytes.subarray(offset);
     this.#chunks = rest.length === 0 ? [] : [rest];
     this.#length = rest.length;
   }
 
   /** Reads the part that starts at `at`, and returns where the next one starts. */
-  #part(bytes: Buffer, at: number): number {
-    const end = bytes.indexOf(CR, at);
-    if (end === -1 || end + 1 === bytes.length) return this.#wait(at, bytes.length - at + 1);
-    const line = bytes.subarray(at + 1, end);
+  #readPart(bytes: Buffer, offset: number): number {
+    const end = bytes.indexOf(CR, offset);
+    if (end === -1 || end + 1 === bytes.length) return this.#waitForBytes(offset, bytes.length - offset + 1);
+    const line = bytes.subarray(offset + 1, end);
     const next = end + 2;
-    switch (bytes[at]) {
+    switch (bytes[offset]) {
       case STATUS:
         this.#add(line.toString());
         return next;
@@ -61,14 +61,14 @@ export class ReplyReader {
           this.#add(null);
           return next;
         }
-        const after = next + length + 2;
-        if (after > bytes.length) return this.#wait(at, after - at);
+        const bulkEnd = next + length + 2;
+        if (bulkEnd > bytes.length) return this.#waitForBytes(offset, bulkEnd - offset);
         this.#add(bytes.subarray(next, next + length));
-        return after;
+        return bulkEnd;
       }
       case ARRAY: {
         const length = Number(line);
-        if (length > 0) this.#open.push({ items: [], length });
+        if (length > 0) this.#openArrays.push({ items: [], length });
         else this.#add(length < 0 ? null : []);
         return next;
       }
@@ -77,20 +77,20 @@ export class ReplyReader {
     }
   }
 
-  #wait(at: number, needed: number): number {
-    this.#needed = needed;
-    return at;
+  #waitForBytes(offset: number, bytesNeeded: number): number {
+    this.#bytesNeeded = bytesNeeded;
+    return offset;
   }
 
   #add(reply: Reply): void {
-    let complete = reply;
-    for (let array = this.#open.at(-1); array; array = this.#open.at(-1)) {
-      array.items.push(complete);
+    let value = reply;
+    for (let array = this.#openArrays.at(-1); array; array = this.#openArrays.at(-1)) {
+      array.items.push(value);
       if (array.items.length < array.length) return;
-      this.#open.pop();
-      complete = array.items;
+      this.#openArrays.pop();
+      value = array.items;
     }
-    this.#onReply(complete);
+    this.#onReply(value);
   }
 }
 

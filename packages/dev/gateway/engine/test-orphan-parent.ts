@@ -1,4 +1,4 @@
-import { startTestGateway, untilBusy } from "../test-client.ts";
+import { startTestGateway, waitUntilBusy } from "../test-client.ts";
 
 /**
  * A gateway process for tests to kill. With `CATCHES_CTRL_C`, it survives Ctrl-C and reports it to the test. Otherwise,
@@ -10,6 +10,6 @@ if (process.env.CATCHES_CTRL_C) {
   process.on("SIGINT", () => setTimeout(() => process.send?.("interrupted"), 300));
 } else {
   void gateway.wire.run("EVAL", "while true do end", "0").catch(() => {});
-  await untilBusy(gateway);
+  await waitUntilBusy(gateway);
 }
 process.send?.("ready");

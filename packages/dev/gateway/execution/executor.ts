@@ -1,16 +1,16 @@
-import { type Command, type CommandTable, readCommandTable, refusal } from "../engine/commands.ts";
+import { type Command, type CommandTable, findRejection, readCommandTable } from "../engine/commands.ts";
 import type { CommandRunner } from "../engine/connection.ts";
 import type { CommandEngine } from "../engine/engine.ts";
 import type { TokenAccess } from "../options.ts";
 import type { Reply } from "../reply.ts";
-import { type FindScriptFault, ScriptDisturber } from "../scripts/fault-injector.ts";
-import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/key-locking.ts";
+import { type FindScriptFault, ScriptFaultInjector } from "../scripts/fault-injector.ts";
+import { KeyLocking, type KeyLockingOptions, type PreparedCommand } from "../scripts/key-locking.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-const finish = (prepared: Prepared | undefined, answer: Reply): Reply => {
-  const reply = prepared?.reply ? prepared.reply(answer) : answer;
+const finalizeReply = (prepared: PreparedCommand | undefined, rawReply: Reply): Reply => {
+  const reply = prepared?.reply ? prepared.reply(rawReply) : rawReply;
   return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT : reply;
 };
 
@@ -23,15 +23,15 @@ interface ExecutorOptions extends KeyLockingOptions {
 
 export class Executor {
   readonly #engine: CommandEngine;
-  readonly #facts: ServerFacts;
+  readonly #serverInfo: ServerInfo;
   readonly #keyLocking: KeyLocking;
-  readonly #disturber: ScriptDisturber | undefined;
+  readonly #faultInjector: ScriptFaultInjector | undefined;
 
-  constructor(engine: CommandEngine, facts: ServerFacts, options: ExecutorOptions) {
+  constructor(engine: CommandEngine, serverInfo: ServerInfo, options: ExecutorOptions) {
     this.#engine = engine;
-    this.#facts = facts;
-    this.#keyLocking = new KeyLocking(facts.commands, facts.valkey, options);
-    if (options.faults) this.#disturber = new ScriptDisturber(engine, facts.valkey);
+    this.#serverInfo = serverInfo;
+    this.#keyLocking = new KeyLocking(serverInfo.commands, serverInfo.valkey, options);
+    if (options.faults) this.#faultInjector = new ScriptFaultInjector(engine, serverInfo.valkey);
   }
 
   /** Runs commands in order, but not atomically. An error doesn't stop later commands. */
@@ -42,10 +42,10 @@ export class Executor {
   ): Promise<Reply[]> {
     const sendAll = async (connection: CommandRunner): Promise<Reply[]> => {
       const send = async (command: Command): Promise<Reply> => {
-        const refused = refusal(command, access, this.#facts.commands);
-        if (refused) return refused;
+        const rejection = findRejection(command, access, this.#serverInfo.commands);
+        if (rejection) return rejection;
         const prepared = await this.#prepare(connection, command, findFault);
-        return finish(prepared, await connection.send(prepared.args));
+        return finalizeReply(prepared, await connection.send(prepared.args));
       };
       if (!findFault) return Promise.all(commands.map(send));
       // Send the commands one at a time to keep them in order. Before a fault is injected into a script, we have to
@@ -57,8 +57,8 @@ export class Executor {
     if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
     // Use a dedicated connection, because WAIT would block other requests on the shared one. Send a PING first, because
     // WAIT only covers writes made up to the connection's previous command.
-    return this.#engine.isolated(async (connection) => {
-      void this.#engine.own(connection, ["PING"]).catch(() => {});
+    return this.#engine.withDedicatedConnection(async (connection) => {
+      void this.#engine.sendInternal(connection, ["PING"]).catch(() => {});
       return sendAll(connection);
     });
   }
@@ -70,28 +70,28 @@ export class Executor {
     findFault?: FindScriptFault,
   ): Promise<Reply[] | Error> {
     for (const command of commands) {
-      const refused = refusal(command, access, this.#facts.commands);
-      if (refused) return refused;
+      const rejection = findRejection(command, access, this.#serverInfo.commands);
+      if (rejection) return rejection;
     }
     if (commands.length === 0) return [];
-    return this.#engine.isolated(async (connection) => {
+    return this.#engine.withDedicatedConnection(async (connection) => {
       const prepared = await Promise.all(
         commands.map((command) => this.#prepare(connection, command, findFault)),
       );
       // Meter MULTI and EXEC, because clients are billed for them.
-      const opened = connection.send(["MULTI"]);
-      const queued = prepared.map(({ args }) => connection.send(args));
-      const executed = connection.send(["EXEC"]);
-      const answers = await Promise.all([opened, ...queued, executed]);
-      const replies = answers.at(-1);
+      const multiReply = connection.send(["MULTI"]);
+      const queuedReplies = prepared.map(({ args }) => connection.send(args));
+      const execReply = connection.send(["EXEC"]);
+      const allReplies = await Promise.all([multiReply, ...queuedReplies, execReply]);
+      const replies = allReplies.at(-1);
       if (Array.isArray(replies)) {
-        return replies.map((reply, i) => finish(prepared[i], reply));
+        return replies.map((reply, i) => finalizeReply(prepared[i], reply));
       }
       // EXECABORT doesn't include the reason, but the rejected command's error does.
-      const cause = answers.find((answer) => answer instanceof Error);
-      const refused = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
-      for (const { reply } of prepared) reply?.(refused);
-      return refused;
+      const cause = allReplies.find((item) => item instanceof Error);
+      const rejection = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
+      for (const { reply } of prepared) reply?.(rejection);
+      return rejection;
     });
   }
 
@@ -99,14 +99,14 @@ export class Executor {
     connection: CommandRunner,
     command: Command,
     findFault: FindScriptFault | undefined,
-  ): Prepared | Promise<Prepared> {
+  ): PreparedCommand | Promise<PreparedCommand> {
     const prepared = this.#keyLocking.prepare(command);
-    this.#disturber?.learn(prepared);
-    return (findFault && this.#disturber?.prepare(connection, command, prepared, findFault)) ?? prepared;
+    this.#faultInjector?.cacheSource(prepared);
+    return (findFault && this.#faultInjector?.prepare(connection, command, prepared, findFault)) ?? prepared;
   }
 }
 
-interface ServerFacts {
+interface ServerInfo {
   commands: CommandTable;
   /** The engine and its version, such as "Redis 7.0.15". */
   name: string;
@@ -115,11 +115,11 @@ interface ServerFacts {
 }
 
 /** Throws if the engine is unreachable or authentication fails. */
-export const readServerFacts = async (engine: CommandEngine): Promise<ServerFacts> => {
+export const readServerInfo = async (engine: CommandEngine): Promise<ServerInfo> => {
   const connection = await engine.shared();
   const [commands, server] = await Promise.all([
-    engine.own(connection, ["COMMAND"]),
-    engine.own(connection, ["INFO", "server"]),
+    engine.sendInternal(connection, ["COMMAND"]),
+    engine.sendInternal(connection, ["INFO", "server"]),
   ]);
   if (commands instanceof Error) throw new Error(`the Redis server rejected COMMAND: ${commands.message}`);
   const version = (engine: string) => new RegExp(`^${engine}_version:(\\S+)`, "m").exec(String(server))?.[1];

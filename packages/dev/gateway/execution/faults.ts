@@ -83,7 +83,7 @@ export interface FaultControl {
   readonly lastScript: ScriptRun | undefined;
 }
 
-interface Armed {
+interface ActiveFault {
   readonly fault: Fault;
   /** Remaining requests or scripts to affect. */
   left: number;
@@ -92,7 +92,7 @@ interface Armed {
 }
 
 /** These faults select scripts instead of requests. */
-const IN_SCRIPTS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
+const SCRIPT_ACTIONS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
 
 /** Checks for a valid timer delay. HTTP input can be any type. */
 const isDelay = (ms: unknown): boolean => typeof ms === "number" && ms >= 0 && ms < 2 ** 31;
@@ -108,7 +108,7 @@ export class Faults implements FaultControl {
   replyMs: number;
   injected = 0;
   lastScript: ScriptRun | undefined;
-  #armed: Armed[] = [];
+  #activeFaults: ActiveFault[] = [];
   readonly #streams = new Set<OpenStream>();
 
   constructor(allowed: boolean, latencyMs: number) {
@@ -118,25 +118,25 @@ export class Faults implements FaultControl {
   }
 
   inject(fault: Fault): void {
-    this.#demand();
+    this.#assertEnabled();
     const { action, times = 1, delayMs = 0, status = 503, afterCalls = 0 } = fault;
     if (!ACTIONS.includes(action)) throw new TypeError(`unknown fault action: ${String(action)}`);
     if (!(times > 0)) throw new TypeError("times: must be greater than 0");
     if (!isDelay(delayMs)) throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
     if (!(status >= 200 && status <= 599)) throw new TypeError("status: must be from 200 to 599");
     if (!(afterCalls >= 0)) throw new TypeError("afterCalls: must be at least 0");
-    const armed = { fault, left: times, running: 0 };
-    this.#armed.push(armed);
+    const active = { fault, left: times, running: 0 };
+    this.#activeFaults.push(active);
     if (action !== "cut-stream") return;
     for (const { request, cut } of this.#streams) {
-      if (!this.#begin(armed, request)) continue;
-      this.#end(armed, true, true);
+      if (!this.#tryReserve(active, request)) continue;
+      this.#endReservation(active, true, true);
       cut();
     }
   }
 
   latency({ requestMs, replyMs }: { requestMs: number; replyMs: number }): void {
-    this.#demand();
+    this.#assertEnabled();
     if (![requestMs, replyMs].every(isDelay))
       throw new TypeError("latency: requestMs and replyMs must be at least 0 ms and less than 24 days");
     this.requestMs = requestMs;
@@ -144,30 +144,37 @@ export class Faults implements FaultControl {
   }
 
   clear(): void {
-    this.#armed = [];
+    this.#activeFaults = [];
     this.requestMs = 0;
     this.replyMs = 0;
   }
 
   /** Consumes and returns this request's faults, in the order they were added. */
-  take(request: () => FaultRequest, stream: boolean): readonly Fault[] {
-    if (this.#armed.length === 0) return [];
-    const seen = request();
-    const hits = this.#armed.filter((armed) => {
-      const { action } = armed.fault;
-      return !IN_SCRIPTS.has(action) && (action !== "cut-stream" || stream) && this.#begin(armed, seen);
+  take(getRequest: () => FaultRequest, isStream: boolean): readonly Fault[] {
+    if (this.#activeFaults.length === 0) return [];
+    const faultRequest = getRequest();
+    const matches = this.#activeFaults.filter((active) => {
+      const { action } = active.fault;
+      return (
+        !SCRIPT_ACTIONS.has(action) &&
+        (action !== "cut-stream" || isStream) &&
+        this.#tryReserve(active, faultRequest)
+      );
     });
-    for (const armed of hits) this.#end(armed, true, true);
-    return hits.map(({ fault }) => fault);
+    for (const active of matches) this.#endReservation(active, true, true);
+    return matches.map(({ fault }) => fault);
   }
 
   /** Returns a fault lookup for the request's scripts, or `undefined` if there are no script faults. */
   inScripts(path: string): FindScriptFault | undefined {
-    if (!this.#armed.some(({ fault, left }) => IN_SCRIPTS.has(fault.action) && left > 0)) return undefined;
+    if (!this.#activeFaults.some(({ fault, left }) => SCRIPT_ACTIONS.has(fault.action) && left > 0))
+      return undefined;
     return (script) => {
       const request = { path, commands: [[...script]] };
       const find = (action: FaultAction) =>
-        this.#armed.find((armed) => armed.fault.action === action && this.#begin(armed, request));
+        this.#activeFaults.find(
+          (active) => active.fault.action === action && this.#tryReserve(active, request),
+        );
       const [stop, publish] = [find("stop-script"), find("refuse-publish")];
       if (!stop && !publish) return undefined;
       return {
@@ -175,8 +182,8 @@ export class Faults implements FaultControl {
         refusesPublish: publish !== undefined,
         ended: (outcome) => {
           if (stop && outcome) this.lastScript = { calls: outcome.calls, stopped: outcome.stopped };
-          if (stop) this.#end(stop, outcome !== undefined, outcome?.stopped);
-          if (publish) this.#end(publish, outcome?.refused, outcome?.refused);
+          if (stop) this.#endReservation(stop, outcome !== undefined, outcome?.stopped);
+          if (publish) this.#endReservation(publish, outcome?.refused, outcome?.refused);
         },
       };
     };
@@ -192,28 +199,28 @@ export class Faults implements FaultControl {
     return () => this.#streams.delete(stream);
   }
 
-  /** Returns whether the fault matches. If so, reserves one use until `#end`. */
-  #begin(armed: Armed, request: FaultRequest): boolean {
-    if (armed.left <= 0 || !(armed.fault.when?.(request) ?? true)) return false;
-    armed.left--;
-    armed.running++;
+  /** Returns whether the fault matches. If so, reserves one use until `#endReservation`. */
+  #tryReserve(active: ActiveFault, request: FaultRequest): boolean {
+    if (active.left <= 0 || !(active.fault.when?.(request) ?? true)) return false;
+    active.left--;
+    active.running++;
     return true;
   }
 
   /**
-   * Ends a reservation made by `#begin`.
+   * Ends a reservation made by `#tryReserve`.
    *
    * @param used - Whether the reservation counts toward the fault's `times`. If not, it's added back to the fault's
    * remaining uses.
    */
-  #end(armed: Armed, used = false, hit = false): void {
-    armed.running--;
-    if (!used) armed.left++;
-    if (hit) this.injected++;
-    this.#armed = this.#armed.filter(({ left, running }) => left + running > 0);
+  #endReservation(active: ActiveFault, used = false, triggered = false): void {
+    active.running--;
+    if (!used) active.left++;
+    if (triggered) this.injected++;
+    this.#activeFaults = this.#activeFaults.filter(({ left, running }) => left + running > 0);
   }
 
-  #demand(): void {
+  #assertEnabled(): void {
     if (!this.allowed) throw new Error("fault injection is disabled: start the gateway with faults: true");
   }
 }

@@ -16,20 +16,20 @@ export interface MeterReading {
   bytesOut: number;
 }
 
-const RUNS_SCRIPT = /^(eval|fcall)/i;
+const SCRIPT_COMMAND = /^(eval|fcall)/i;
 /** Errors raised before a command runs. The engine doesn't count these calls. */
-const NEVER_RAN = /^(ERR unknown (sub)?command|ERR wrong number of arguments|NOAUTH|NOPERM)/;
+const PRE_EXECUTION_ERROR = /^(ERR unknown (sub)?command|ERR wrong number of arguments|NOAUTH|NOPERM)/;
 
-const NOTHING: MeterReading = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
+const EMPTY_READING: MeterReading = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
 
 /** Billed commands come from the engine's command statistics. */
 export class Meter {
   readonly #engine: Engine;
   /** Updated by request handlers, except for `billedCommands`, which `look` updates. */
-  readonly used: MeterReading = { ...NOTHING };
-  #seen: CommandStats = NO_STATS;
-  #ownSeen = 0;
-  #looking: Promise<void> = Promise.resolve();
+  readonly used: MeterReading = { ...EMPTY_READING };
+  #lastStats: CommandStats = NO_STATS;
+  #lastInternalCalls = 0;
+  #pendingRefresh: Promise<void> = Promise.resolve();
 
   constructor(engine: Engine) {
     this.#engine = engine;
@@ -42,7 +42,7 @@ export class Meter {
 
   async reset(): Promise<void> {
     await this.look();
-    Object.assign(this.used, NOTHING);
+    Object.assign(this.used, EMPTY_READING);
   }
 
   /**
@@ -50,45 +50,49 @@ export class Meter {
    * counting.
    */
   look(): Promise<void> {
-    this.#looking = this.#looking.catch(() => {}).then(() => this.#look());
-    return this.#looking;
+    this.#pendingRefresh = this.#pendingRefresh.catch(() => {}).then(() => this.#refreshStats());
+    return this.#pendingRefresh;
   }
 
   /** Runs an internal command without metering it or its script's calls. */
-  async apart(args: readonly Argument[]): Promise<Reply> {
-    if (!RUNS_SCRIPT.test(String(args[0]))) {
-      const reply = await this.#engine.own(await this.#engine.shared(), args);
-      if (reply instanceof Error && NEVER_RAN.test(reply.message)) this.#engine.ownCalls--;
+  async runUnmetered(args: readonly Argument[]): Promise<Reply> {
+    if (!SCRIPT_COMMAND.test(String(args[0]))) {
+      const reply = await this.#engine.sendInternal(await this.#engine.shared(), args);
+      if (reply instanceof Error && PRE_EXECUTION_ERROR.test(reply.message)) this.#engine.internalCalls--;
       return reply;
     }
     // Count the script's calls by reading the statistics before and after it. One transaction covers all three steps,
     // so other clients' calls aren't counted.
-    return this.#engine.isolated(async (connection) => {
-      const opened = this.#engine.own(connection, ["MULTI"]);
-      const queued = [STATS_COMMAND, args, STATS_COMMAND].map((command) => connection.send(command));
-      const executed = this.#engine.own(connection, ["EXEC"]);
-      const answers = await Promise.all([opened, ...queued, executed]);
-      const replies = answers.at(-1);
-      if (!Array.isArray(replies)) return answers.find((answer) => answer instanceof Error) ?? null;
+    return this.#engine.withDedicatedConnection(async (connection) => {
+      const multiReply = this.#engine.sendInternal(connection, ["MULTI"]);
+      const queuedReplies = [STATS_COMMAND, args, STATS_COMMAND].map((command) => connection.send(command));
+      const execReply = this.#engine.sendInternal(connection, ["EXEC"]);
+      const allReplies = await Promise.all([multiReply, ...queuedReplies, execReply]);
+      const replies = allReplies.at(-1);
+      if (!Array.isArray(replies)) return allReplies.find((item) => item instanceof Error) ?? null;
       const [before, reply, after] = replies as [Reply, Reply, Reply];
       // The difference includes the first INFO call. Add 1 for the second.
-      this.#engine.ownCalls += growth(readStats(String(before)), readStats(String(after))) + 1;
+      this.#engine.internalCalls +=
+        countCallsBetween(readStats(String(before)), readStats(String(after))) + 1;
       return reply;
     });
   }
 
-  async #look(): Promise<void> {
+  async #refreshStats(): Promise<void> {
     const connection = await this.#engine.shared();
-    // Read `ownCalls` before sending INFO, so that the count excludes this INFO. The engine's statistics exclude it
+    // Read `internalCalls` before sending INFO, so that the count excludes this INFO. The engine's statistics exclude it
     // too, because the engine counts a command only after running it. The next reading includes it.
-    const own = this.#engine.ownCalls;
-    const reply = await this.#engine.own(connection, STATS_COMMAND);
+    const internalCalls = this.#engine.internalCalls;
+    const reply = await this.#engine.sendInternal(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);
-    const now = readStats(String(reply));
-    const ownBefore = now.runId === this.#seen.runId ? this.#ownSeen : 0;
-    this.used.billedCommands += Math.max(0, growth(this.#seen, now) - (own - ownBefore));
-    this.#ownSeen = own;
-    this.#seen = now;
+    const current = readStats(String(reply));
+    const previousInternalCalls = current.runId === this.#lastStats.runId ? this.#lastInternalCalls : 0;
+    this.used.billedCommands += Math.max(
+      0,
+      countCallsBetween(this.#lastStats, current) - (internalCalls - previousInternalCalls),
+    );
+    this.#lastInternalCalls = internalCalls;
+    this.#lastStats = current;
   }
 }
 
@@ -114,21 +118,21 @@ const readStats = (info: string): CommandStats => ({
   ),
 });
 
-const EMPTY_LUA = ["script|flush", "function|flush"];
+const LUA_RESET_COMMANDS = ["script|flush", "function|flush"];
 
 /**
  * Counts the calls between two readings. If a restart or CONFIG RESETSTAT reset the counters in between, counts the
  * calls since the reset.
  */
-const growth = (before: CommandStats, now: CommandStats): number => {
-  const of = (name: string): number => {
-    const calls = now.calls.get(name) ?? 0;
-    const earlier = before.runId === now.runId ? (before.calls.get(name) ?? 0) : 0;
+const countCallsBetween = (before: CommandStats, current: CommandStats): number => {
+  const callsTo = (name: string): number => {
+    const calls = current.calls.get(name) ?? 0;
+    const earlier = before.runId === current.runId ? (before.calls.get(name) ?? 0) : 0;
     return calls >= earlier ? calls - earlier : calls;
   };
   let sum = 0;
-  for (const name of now.calls.keys()) sum += of(name);
-  if (!now.luaReadsConfig) return sum;
-  const emptied = EMPTY_LUA.reduce((total, name) => total + of(name), 0);
-  return sum - Math.min(emptied, of("config|get"));
+  for (const name of current.calls.keys()) sum += callsTo(name);
+  if (!current.luaReadsConfig) return sum;
+  const luaResets = LUA_RESET_COMMANDS.reduce((total, name) => total + callsTo(name), 0);
+  return sum - Math.min(luaResets, callsTo("config|get"));
 };

@@ -3,32 +3,36 @@ import type { RequestListener } from "node:http";
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { EngineUnavailableError } from "../engine/connection.ts";
 import type { Fault } from "../execution/faults.ts";
-import { disturb } from "../execution/inject-fault.ts";
-import { type Answer, answerOf, errorBody, JSON_TYPE, type ReplyForm } from "../reply.ts";
+import { runWithFaults } from "../execution/inject-fault.ts";
+import { buildResponse, errorBody, type GatewayResponse, JSON_HEADERS, type ReplyFormat } from "../reply.ts";
 import { readBody, readCommands, readTarget } from "./body.ts";
 import {
-  type AdmittedCall,
-  admit,
-  type Call,
-  destroy,
-  httpWire,
-  type Parts,
+  type AuthorizedContext,
+  authorize,
+  CORS_HEADERS,
+  destroySocket,
+  type GatewayDeps,
+  httpFaultTransport,
   preflight,
-  READABLE,
+  type RequestContext,
 } from "./context.ts";
 import { RequestProblem } from "./request-problem.ts";
 import { serveStream, streamCommand } from "./streams.ts";
 
-const failure = (error: unknown): Answer => {
+const errorResponse = (error: unknown): GatewayResponse => {
   let [status, text] = [500, "ERR internal gateway error"];
   if (error instanceof RequestProblem) [status, text] = [error.status, error.message];
   if (error instanceof EngineUnavailableError) [status, text] = [503, `ERR ${error.message}`];
-  return { status, body: errorBody(text), headers: JSON_TYPE };
+  return { status, body: errorBody(text), headers: JSON_HEADERS };
 };
 
-const send = ({ outgoing }: Call, { status, body, headers }: Answer, more: Answer["headers"]): void => {
+const send = (
+  { outgoing }: RequestContext,
+  { status, body, headers }: GatewayResponse,
+  extraHeaders: GatewayResponse["headers"],
+): void => {
   const length = String(Buffer.byteLength(body));
-  outgoing.writeHead(status, { ...READABLE, ...more, ...headers, "content-length": length });
+  outgoing.writeHead(status, { ...CORS_HEADERS, ...extraHeaders, ...headers, "content-length": length });
   outgoing.end(body);
 };
 
@@ -36,41 +40,44 @@ const send = ({ outgoing }: Call, { status, body, headers }: Answer, more: Answe
  * Creates the HTTP handler. It uses Node's native request and response objects, because converting to the web
  * equivalents took a third of each request's time. All responses are JSON, except streams and RESP2.
  */
-export const createApp = (parts: Parts): RequestListener => {
-  const { closing, faults, meter } = parts;
-  const routed = async (call: Call): Promise<Answer | undefined> => {
-    const admitted = await admit(parts, call);
-    const command = streamCommand(admitted);
-    return command ? serveStream(parts, admitted, command) : serveCommands(parts, admitted);
+export const createApp = (deps: GatewayDeps): RequestListener => {
+  const { closing, faults, meter } = deps;
+  const routeRequest = async (context: RequestContext): Promise<GatewayResponse | undefined> => {
+    const authorized = await authorize(deps, context);
+    const command = streamCommand(authorized);
+    return command ? serveStream(deps, authorized, command) : serveCommands(deps, authorized);
   };
-  const serveClient = async (call: Call): Promise<void> => {
-    const answer = await routed(call).catch((error: unknown) => {
+  const serveClient = async (context: RequestContext): Promise<void> => {
+    const response = await routeRequest(context).catch((error: unknown) => {
       // Rethrow to drop the connection if the response has started or the gateway is closing. An error response would
       // make the shutdown look like an engine failure.
-      if (closing.aborted || call.outgoing.headersSent) throw error;
-      return failure(error);
+      if (closing.aborted || context.outgoing.headersSent) throw error;
+      return errorResponse(error);
     });
-    if (!answer) return;
+    if (!response) return;
     // Yield to the event loop so that subscribers get a published message before the publisher gets this response. The
     // engine sends the message to subscribers just after it replies to PUBLISH, so it may not have arrived yet.
     for (let turns = 2; turns > 0 && faults.streams > 0; turns--) await nextTurn();
-    meter.used.bytesOut += Buffer.byteLength(answer.body);
+    meter.used.bytesOut += Buffer.byteLength(response.body);
     if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
     // There are no replicas to lag behind, so any sync token works.
-    send(call, answer, { "upstash-sync-token": randomUUID() });
+    send(context, response, { "upstash-sync-token": randomUUID() });
   };
-  const serveAdmin = async (call: Call): Promise<void> => {
-    send(call, await answerAdmin(parts, call).catch(failure), {});
+  const serveAdmin = async (context: RequestContext): Promise<void> => {
+    send(context, await handleAdmin(deps, context).catch(errorResponse), {});
   };
 
   return (incoming, outgoing) => {
-    const call = { incoming, outgoing, target: readTarget(incoming.url ?? "/") };
-    if (incoming.method === "OPTIONS") preflight(call);
-    else (call.target.segments[0] === "admin" ? serveAdmin : serveClient)(call).catch(() => destroy(call));
+    const context = { incoming, outgoing, target: readTarget(incoming.url ?? "/") };
+    if (incoming.method === "OPTIONS") preflight(context);
+    else
+      (context.target.segments[0] === "admin" ? serveAdmin : serveClient)(context).catch(() =>
+        destroySocket(context),
+      );
   };
 };
 
-const LARGEST_BODY = 65_536;
+const MAX_ADMIN_BODY_BYTES = 65_536;
 
 /** A fault in JSON form, with `command` replacing the `when` function. */
 interface FaultBody extends Omit<Fault, "when" | "times"> {
@@ -80,33 +87,36 @@ interface FaultBody extends Omit<Fault, "when" | "times"> {
 }
 
 const readFault = ({ command, times, ...rest }: FaultBody): Fault => {
-  const wanted = command?.toLowerCase();
+  const commandName = command?.toLowerCase();
   return {
     ...rest,
     ...(times !== undefined && { times: Number(times) }),
-    ...(wanted !== undefined && {
-      when: ({ commands }) => commands.some(([name]) => name?.toLowerCase() === wanted),
+    ...(commandName !== undefined && {
+      when: ({ commands }) => commands.some(([name]) => name?.toLowerCase() === commandName),
     }),
   };
 };
 
 /** Handles the meter and fault routes. They all return 404 unless an admin token is configured. */
-const answerAdmin = async ({ checkAdminToken, faults, meter }: Parts, call: Call): Promise<Answer> => {
+const handleAdmin = async (
+  { checkAdminToken, faults, meter }: GatewayDeps,
+  context: RequestContext,
+): Promise<GatewayResponse> => {
   if (!checkAdminToken)
     throw new RequestProblem("ERR /admin is disabled: start the gateway with an admin token", 404);
-  if (!checkAdminToken(call.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
-  const path = call.target.segments.slice(1).join("/");
+  if (!checkAdminToken(context.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
+  const path = context.target.segments.slice(1).join("/");
   if (path === "faults" && !faults.allowed)
     throw new RequestProblem(
       "ERR fault injection is disabled: start the gateway with --faults or faults: true",
       404,
     );
 
-  const route = `${call.incoming.method} ${path}`;
+  const route = `${context.incoming.method} ${path}`;
   if (route === "DELETE meter") await meter.reset();
   else if (route === "DELETE faults") faults.clear();
   else if (route === "POST faults") {
-    const body = await readBody(call.incoming, LARGEST_BODY);
+    const body = await readBody(context.incoming, MAX_ADMIN_BODY_BYTES);
     try {
       faults.inject(readFault(JSON.parse(body.toString()) as FaultBody));
     } catch (error) {
@@ -117,10 +127,10 @@ const answerAdmin = async ({ checkAdminToken, faults, meter }: Parts, call: Call
     throw new RequestProblem("ERR no such admin path", 404);
   const { injected, lastScript } = faults;
   const result = path === "meter" ? await meter.read() : { injected, lastScript };
-  return { status: 200, body: JSON.stringify(result), headers: JSON_TYPE };
+  return { status: 200, body: JSON.stringify(result), headers: JSON_HEADERS };
 };
 
-const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
+const readReplyFormat = ({ incoming: { headers } }: AuthorizedContext): ReplyFormat => {
   const format = String(headers["upstash-response-format"] ?? "json").toLowerCase();
   const base64 = String(headers["upstash-encoding"]).toLowerCase() === "base64";
   if (format !== "json" && format !== "resp2") {
@@ -134,28 +144,31 @@ const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
   return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
 };
 
-const serveCommands = async (parts: Parts, call: AdmittedCall): Promise<Answer | undefined> => {
-  const { executor, faults, meter, maxRequestBytes } = parts;
-  const { access, incoming, target } = call;
+const serveCommands = async (
+  deps: GatewayDeps,
+  context: AuthorizedContext,
+): Promise<GatewayResponse | undefined> => {
+  const { executor, faults, meter, maxRequestBytes } = deps;
+  const { access, incoming, target } = context;
   let body: Buffer | undefined;
   if (incoming.method !== "GET" && incoming.method !== "HEAD") {
     body = await readBody(incoming, maxRequestBytes);
     meter.used.bytesIn += body.length;
   }
   const { kind, commands } = readCommands(target, body);
-  const form = replyForm(call);
+  const format = readReplyFormat(context);
   meter.used.commands += commands.length;
   const path = `/${target.segments.join("/")}`;
-  const seen = () => ({ path, commands: commands.map(({ args }) => args.map(String)) });
-  return disturb(
-    faults.take(seen, false),
-    httpWire(call, parts),
+  const describeRequest = () => ({ path, commands: commands.map(({ args }) => args.map(String)) });
+  return runWithFaults(
+    faults.take(describeRequest, false),
+    httpFaultTransport(context, deps),
     () => {
-      const inScripts = faults.inScripts(path);
+      const findScriptFault = faults.inScripts(path);
       return kind === "transaction"
-        ? executor.transaction(commands, access, inScripts)
-        : executor.run(commands, access, inScripts);
+        ? executor.transaction(commands, access, findScriptFault)
+        : executor.run(commands, access, findScriptFault);
     },
-    (outcome) => answerOf(kind, outcome, form),
+    (outcome) => buildResponse(kind, outcome, format),
   );
 };

@@ -1,12 +1,12 @@
 import type { IncomingMessage } from "node:http";
 import { isLosslessNumber, parse } from "lossless-json";
-import { type Command, command } from "../engine/commands.ts";
+import { type Command, createCommand } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { RequestKind } from "../reply.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 /** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */
-const argument = (value: unknown): string => {
+const toArgument = (value: unknown): string => {
   switch (typeof value) {
     case "string":
       return value;
@@ -26,21 +26,21 @@ const argument = (value: unknown): string => {
 const readJson = (text: string): unknown => {
   try {
     const value: unknown = JSON.parse(text);
-    return holdsNumber(value) ? parse(text) : value;
+    return containsNumber(value) ? parse(text) : value;
   } catch {
     throw new RequestProblem("ERR failed to parse request body: it is not valid JSON");
   }
 };
 
-const holdsNumber = (value: unknown): boolean =>
-  typeof value === "number" || (Array.isArray(value) && value.some(holdsNumber));
+const containsNumber = (value: unknown): boolean =>
+  typeof value === "number" || (Array.isArray(value) && value.some(containsNumber));
 
 const readCommand = (value: unknown): Command => {
   if (!Array.isArray(value)) {
     throw new RequestProblem("ERR failed to parse command: a command must be a JSON array of strings");
   }
   if (value.length === 0) throw new RequestProblem("ERR empty command");
-  return command(value.map(argument));
+  return createCommand(value.map(toArgument));
 };
 
 const commandsFromBody = (body: Argument): Command[] => {
@@ -52,7 +52,7 @@ const commandsFromBody = (body: Argument): Command[] => {
 };
 
 /** Maximum bytes of an oversized body to read before dropping the connection. */
-const LARGEST_DISCARDED_BYTES = 64 * 1_048_576;
+const MAX_DISCARDED_BYTES = 64 * 1_048_576;
 
 /**
  * Reads a request body. An oversized body is still read to the end and discarded, because clients only read the
@@ -68,7 +68,7 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
       size += chunk.length;
       if (size <= maxBytes) chunks.push(chunk);
       else chunks = [];
-      if (size > LARGEST_DISCARDED_BYTES) incoming.destroy();
+      if (size > MAX_DISCARDED_BYTES) incoming.destroy();
     });
     incoming.once("end", () => {
       if (size <= maxBytes) resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks));
@@ -90,7 +90,7 @@ type QueryPair = readonly [name: string, value?: string];
  * The request's path and query. They're parsed without `URL`, which would remove empty and dot segments from the path.
  * Here, those segments are command arguments.
  */
-export interface Target {
+export interface RequestTarget {
   /** Percent-encoded segments after the first "/"; `/` has none. */
   segments: readonly string[];
   /** The query's pairs in order, without `_token`. */
@@ -98,20 +98,20 @@ export interface Target {
   token: string | undefined;
 }
 
-const TOKEN = "_token";
+const TOKEN_PARAM = "_token";
 
-const readPair = (piece: string): QueryPair => {
-  const [[name, value] = ["", ""]] = new URLSearchParams(piece);
-  return piece.includes("=") ? [name, value] : [name];
+const readPair = (queryPart: string): QueryPair => {
+  const [[name, value] = ["", ""]] = new URLSearchParams(queryPart);
+  return queryPart.includes("=") ? [name, value] : [name];
 };
 
-export const readTarget = (raw: string): Target => {
+export const readTarget = (raw: string): RequestTarget => {
   const [path = "", ...rest] = raw.split("?");
   const query = rest.join("?").split("&").filter(Boolean).map(readPair);
   return {
     segments: path === "/" || path === "" ? [] : path.slice(1).split("/"),
-    query: query.filter(([name]) => name !== TOKEN),
-    token: query.find(([name]) => name === TOKEN)?.[1],
+    query: query.filter(([name]) => name !== TOKEN_PARAM),
+    token: query.find(([name]) => name === TOKEN_PARAM)?.[1],
   };
 };
 
@@ -129,16 +129,16 @@ export const decodeSegment = (segment: string): Argument => {
 };
 
 /** Parses a command like `/SET/key?EX=10`: path segments, then the raw body, then query parameters. */
-const commandFromTarget = (target: Target, body: Argument = ""): Command => {
+const commandFromTarget = (target: RequestTarget, body: Argument = ""): Command => {
   const args: Argument[] = target.segments.map(decodeSegment);
   if (body.length > 0) args.push(body);
   for (const pair of target.query) args.push(...(pair as readonly string[]));
-  return command(args);
+  return createCommand(args);
 };
 
 /** Returns a request's commands. GET bodies are ignored. @throws RequestProblem if there are no commands. */
 export const readCommands = (
-  target: Target,
+  target: RequestTarget,
   body: Argument | undefined,
 ): { kind: RequestKind; commands: Command[] } => {
   const [first, ...others] = target.segments;

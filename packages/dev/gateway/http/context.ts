@@ -5,14 +5,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Engine } from "../engine/engine.ts";
 import type { Executor } from "../execution/executor.ts";
 import type { Faults } from "../execution/faults.ts";
-import type { Wire } from "../execution/inject-fault.ts";
+import type { FaultTransport } from "../execution/inject-fault.ts";
 import type { Meter } from "../execution/meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
-import { type Answer, errorBody, JSON_TYPE } from "../reply.ts";
-import type { Target } from "./body.ts";
+import { errorBody, type GatewayResponse, JSON_HEADERS } from "../reply.ts";
+import type { RequestTarget } from "./body.ts";
 import { RequestProblem } from "./request-problem.ts";
 
-export interface Parts {
+export interface GatewayDeps {
   engine: Engine;
   executor: Executor;
   faults: Faults;
@@ -24,27 +24,27 @@ export interface Parts {
   closing: AbortSignal;
 }
 
-export interface Call {
+export interface RequestContext {
   incoming: IncomingMessage;
   outgoing: ServerResponse;
-  target: Target;
+  target: RequestTarget;
 }
 
-export interface AdmittedCall extends Call {
+export interface AuthorizedContext extends RequestContext {
   access: TokenAccess;
 }
 
 /** Any origin can read responses. This is safe because browsers don't send the token automatically. */
-export const READABLE: Readonly<Record<string, string>> = {
+export const CORS_HEADERS: Readonly<Record<string, string>> = {
   "access-control-allow-origin": "*",
   "access-control-expose-headers": "upstash-sync-token",
 };
 
 /** Allows all requested headers, since clients add their own (telemetry, sync token). */
-export const preflight = (call: Call): void => {
-  const requestedHeaders = call.incoming.headers["access-control-request-headers"];
+export const preflight = (context: RequestContext): void => {
+  const requestedHeaders = context.incoming.headers["access-control-request-headers"];
   const headers: OutgoingHttpHeaders = {
-    ...READABLE,
+    ...CORS_HEADERS,
     "access-control-allow-methods": "GET,HEAD,POST,PUT",
     "access-control-max-age": "86400",
     ...(requestedHeaders && {
@@ -52,22 +52,22 @@ export const preflight = (call: Call): void => {
       vary: "access-control-request-headers",
     }),
   };
-  call.outgoing.writeHead(204, headers).end();
+  context.outgoing.writeHead(204, headers).end();
 };
 
 const METHODS = new Set(["GET", "HEAD", "POST", "PUT"]);
 
 /** Applies the network delay, then validates the method and token before anything else. */
-export const admit = async (
-  { faults, meter, checkToken, closing }: Parts,
-  call: Call,
-): Promise<AdmittedCall> => {
+export const authorize = async (
+  { faults, meter, checkToken, closing }: GatewayDeps,
+  context: RequestContext,
+): Promise<AuthorizedContext> => {
   meter.used.requests++;
   if (faults.requestMs > 0) await delay(faults.requestMs, undefined, { signal: closing });
-  if (!METHODS.has(call.incoming.method ?? "")) throw new RequestProblem("ERR method not allowed", 405);
-  const access = checkToken(call.incoming.headers.authorization, call.target.token);
+  if (!METHODS.has(context.incoming.method ?? "")) throw new RequestProblem("ERR method not allowed", 405);
+  const access = checkToken(context.incoming.headers.authorization, context.target.token);
   if (access === undefined) throw new RequestProblem("Unauthorized", 401);
-  return { ...call, access };
+  return { ...context, access };
 };
 
 const digest = (token: string): Buffer => createHash("sha256").update(token).digest();
@@ -81,17 +81,17 @@ const BEARER = /^Bearer +(.+)$/i;
 export type CheckToken = (authorization: string | undefined, queryToken?: string) => TokenAccess | undefined;
 
 /** Compares tokens in constant time. */
-export const tokenCheck = (tokens: readonly Pick<GatewayToken, "token" | "access">[]): CheckToken => {
-  const known = tokens.map(({ token, access }) => ({ digest: digest(token), access }));
+export const createTokenChecker = (tokens: readonly Pick<GatewayToken, "token" | "access">[]): CheckToken => {
+  const knownTokens = tokens.map(({ token, access }) => ({ digest: digest(token), access }));
   return (authorization, queryToken) => {
     const token = authorization === undefined ? queryToken : BEARER.exec(authorization)?.[1];
     if (token === undefined) return undefined;
-    const sent = digest(token);
-    return known.filter((one) => timingSafeEqual(one.digest, sent))[0]?.access;
+    const sentDigest = digest(token);
+    return knownTokens.filter((candidate) => timingSafeEqual(candidate.digest, sentDigest))[0]?.access;
   };
 };
 
-export const destroy = ({ incoming }: Call): undefined => {
+export const destroySocket = ({ incoming }: RequestContext): undefined => {
   incoming.socket.destroy();
   return undefined;
 };
@@ -100,18 +100,25 @@ export const destroy = ({ incoming }: Call): undefined => {
  * Implements the fault operations for an HTTP request. An `undefined` result means that there's nothing left to send:
  * the response was already sent, or the connection was dropped.
  */
-export const httpWire = (call: Call, { closing, engine }: Parts): Wire<Answer | undefined> => ({
-  flushScripts: async () => engine.own(await engine.shared(), ["SCRIPT", "FLUSH"]),
+export const httpFaultTransport = (
+  context: RequestContext,
+  { closing, engine }: GatewayDeps,
+): FaultTransport<GatewayResponse | undefined> => ({
+  flushScripts: async () => engine.sendInternal(await engine.shared(), ["SCRIPT", "FLUSH"]),
   async pause(ms) {
     if (ms > 0) await delay(ms, undefined, { signal: closing });
   },
-  cut: () => destroy(call),
+  cut: () => destroySocket(context),
   async hang() {
-    if (!call.outgoing.closed) await once(call.outgoing, "close", { signal: closing }).catch(() => {});
-    return destroy(call);
+    if (!context.outgoing.closed) await once(context.outgoing, "close", { signal: closing }).catch(() => {});
+    return destroySocket(context);
   },
   fail(status, error, headers) {
     const lowerCased = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]);
-    return { status, body: errorBody(error), headers: { ...JSON_TYPE, ...Object.fromEntries(lowerCased) } };
+    return {
+      status,
+      body: errorBody(error),
+      headers: { ...JSON_HEADERS, ...Object.fromEntries(lowerCased) },
+    };
   },
 });

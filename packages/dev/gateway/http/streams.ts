@@ -2,14 +2,14 @@ import { PassThrough } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { ErrorReply } from "../engine/connection.ts";
 import type { FaultRequest } from "../execution/faults.ts";
-import { disturb } from "../execution/inject-fault.ts";
-import type { Answer, Reply } from "../reply.ts";
+import { runWithFaults } from "../execution/inject-fault.ts";
+import type { GatewayResponse, Reply } from "../reply.ts";
 import { decodeSegment } from "./body.ts";
-import { type AdmittedCall, httpWire, type Parts, READABLE } from "./context.ts";
+import { type AuthorizedContext, CORS_HEADERS, type GatewayDeps, httpFaultTransport } from "./context.ts";
 import { RequestProblem } from "./request-problem.ts";
 
-const EVENT_STREAM = {
-  ...READABLE,
+const EVENT_STREAM_HEADERS = {
+  ...CORS_HEADERS,
   "content-type": "text/event-stream",
   "cache-control": "no-cache",
   // Prevents proxy buffering.
@@ -27,7 +27,7 @@ const parseChannel = (segments: readonly string[]): string => {
   return channel;
 };
 
-export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | undefined => {
+export const streamCommand = ({ incoming, target }: AuthorizedContext): string[] | undefined => {
   const [kind, ...rest] = target.segments;
   if (incoming.method === "HEAD") return undefined;
   if (kind === "subscribe" || kind === "psubscribe") return [kind.toUpperCase(), parseChannel(rest)];
@@ -35,12 +35,12 @@ export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | un
 };
 
 export const serveStream = async (
-  parts: Parts,
-  call: AdmittedCall,
+  deps: GatewayDeps,
+  context: AuthorizedContext,
   command: readonly string[],
-): Promise<Answer | undefined> => {
-  const { closing, faults, meter } = parts;
-  const { access, incoming, outgoing, target } = call;
+): Promise<GatewayResponse | undefined> => {
+  const { closing, faults, meter } = deps;
+  const { access, incoming, outgoing, target } = context;
   meter.used.commands++;
   if (!acceptsEvents(incoming.headers.accept))
     throw new RequestProblem("ERR this endpoint requires the header Accept: text/event-stream");
@@ -49,24 +49,24 @@ export const serveStream = async (
       "NOPERM this user has no permissions to run the 'monitor' command or its subcommand",
     );
   const request = { path: `/${target.segments.join("/")}`, commands: [[...command]] };
-  const hits = faults.take(() => request, true);
-  const cut = hits.find(({ action }) => action === "cut-stream");
-  const breakOff = () => void incoming.socket.destroy();
-  return disturb(
-    hits,
-    httpWire(call, parts),
+  const matchedFaults = faults.take(() => request, true);
+  const cutFault = matchedFaults.find(({ action }) => action === "cut-stream");
+  const dropConnection = () => void incoming.socket.destroy();
+  return runWithFaults(
+    matchedFaults,
+    httpFaultTransport(context, deps),
     async () => {
-      const events = await openEventStream(parts, command, request, breakOff);
+      const events = await openEventStream(deps, command, request, dropConnection);
       outgoing.once("close", () => events.destroy());
       if (outgoing.closed) events.destroy();
       return events;
     },
     async (events) => {
       if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
-      outgoing.writeHead(200, EVENT_STREAM);
+      outgoing.writeHead(200, EVENT_STREAM_HEADERS);
       events.pipe(outgoing);
       // Open the stream before cutting it, so the client receives the headers.
-      if (cut) setTimeout(breakOff, cut.delayMs ?? 0).unref();
+      if (cutFault) setTimeout(dropConnection, cutFault.delayMs ?? 0).unref();
       return undefined;
     },
   );
@@ -77,7 +77,7 @@ export const serveStream = async (
  * space). Upstash's client would treat every `data: ` line as a separate message, but it ignores lines without the
  * space. Standards-compliant clients get the whole payload.
  */
-const event = (data: string): string => {
+const formatEvent = (data: string): string => {
   const [first, ...others] = data.split("\n");
   // SSE parsers strip one leading space, so add one to lines that start with a space.
   const rest = others.map((line) => `data:${line.startsWith(" ") ? " " : ""}${line}\n`);
@@ -85,7 +85,7 @@ const event = (data: string): string => {
 };
 
 /** Formats a reply, such as `message,<channel>,<message>` or a MONITOR line. */
-const readText = (reply: Reply): string => {
+const formatReply = (reply: Reply): string => {
   if (Array.isArray(reply)) return reply.map(String).join(",");
   const line = String(reply);
   // The embedded engine has no client addresses. Upstash shows zeros in that case.
@@ -93,51 +93,51 @@ const readText = (reply: Reply): string => {
 };
 
 /** To limit memory use, disconnect clients whose unread data reaches this size, as Redis does. */
-const LARGEST_BACKLOG_BYTES = 32 * 1_048_576;
+const MAX_BACKLOG_BYTES = 32 * 1_048_576;
 
 /**
  * Opens a dedicated engine connection and converts its messages to server-sent events. Resolves after the engine
  * confirms the command, so no message published after the response headers is missed.
  *
- * @param breakOff - Drops the client's connection. It's used when a client falls too far behind, because ending the
+ * @param dropConnection - Drops the client's connection. It's used when a client falls too far behind, because ending the
  * stream normally would hide that messages were lost.
  * @returns The event stream. It ends when the engine connection closes, and destroying it closes that connection.
  * @throws EngineUnavailableError
  */
 const openEventStream = async (
-  { engine, faults, meter }: Parts,
+  { engine, faults, meter }: GatewayDeps,
   command: readonly string[],
   request: FaultRequest,
-  breakOff: () => void,
+  dropConnection: () => void,
 ): Promise<PassThrough> => {
   const connection = await engine.open();
   const events = new PassThrough();
-  const delayed = new Set<NodeJS.Timeout>();
+  const delayTimers = new Set<NodeJS.Timeout>();
   const write = (reply: Reply): void => {
-    const line = event(readText(reply));
+    const line = formatEvent(formatReply(reply));
     events.write(line);
     meter.used.bytesOut += Buffer.byteLength(line);
-    if (events.writableLength >= LARGEST_BACKLOG_BYTES) breakOff();
+    if (events.writableLength >= MAX_BACKLOG_BYTES) dropConnection();
   };
   const send = (reply: Reply): void => {
-    if (faults.replyMs === 0 && delayed.size === 0) {
+    if (faults.replyMs === 0 && delayTimers.size === 0) {
       write(reply);
       return;
     }
     const timer = setTimeout(() => {
-      delayed.delete(timer);
+      delayTimers.delete(timer);
       write(reply);
     }, faults.replyMs);
-    delayed.add(timer);
+    delayTimers.add(timer);
   };
   connection.onClose(() => {
-    delayed.forEach(clearTimeout);
+    delayTimers.forEach(clearTimeout);
     events.end();
   });
   events.once("close", () => connection.close());
   try {
-    await connection.follow(command, send);
-    connection.onClose(faults.register({ request, cut: breakOff }));
+    await connection.streamReplies(command, send);
+    connection.onClose(faults.register({ request, cut: dropConnection }));
     return events;
   } catch (error) {
     connection.close();

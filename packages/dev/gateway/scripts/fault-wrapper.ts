@@ -1,5 +1,5 @@
 import type { Argument } from "../engine/connection.ts";
-import { oneLine, rewritten, SEALED } from "./script-prologue.ts";
+import { oneLine, rewriteSource, SEALED_TABLE_LUA } from "./script-prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {
@@ -9,7 +9,7 @@ export interface ScriptRun {
   stopped: boolean;
 }
 
-export interface Disturbance {
+export interface ScriptFaultOptions {
   /** Stop the script after this many calls. `Infinity` never stops it. */
   afterCalls: number;
   /** Whether PUBLISH fails. */
@@ -22,9 +22,10 @@ export interface ScriptOutcome extends ScriptRun {
   refused: boolean;
 }
 
-const TIMED_OUT = "ERR Error running script: execution timed out";
+const TIMEOUT_ERROR = "ERR Error running script: execution timed out";
 /** Redis 7's error for a user without channel permissions. */
-const NO_CHANNEL = "ERR The user executing the script can't publish to the channel mentioned in the command";
+const CHANNEL_DENIED_ERROR =
+  "ERR The user executing the script can't publish to the channel mentioned in the command";
 
 const SHEBANG = /^#!.*\n/;
 
@@ -33,18 +34,22 @@ const SHEBANG = /^#!.*\n/;
  * `redis.pcall` can catch the stop. The rewritten script wraps its reply to include the call count, so unwrap it with
  * {@link readOutcome}.
  *
- * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
+ * @param isValkey - Whether the engine also exposes the API as `isValkey`, as Valkey does.
  */
-export const disturbed = (source: Argument, disturbance: Disturbance, server: boolean): Argument => {
-  const names = `redis, ${server ? "server, " : ""}_G, pcall, xpcall`;
-  const before = oneLine(prologue(disturbance, server));
-  return rewritten(source, (text) => {
+export const wrapWithFaults = (
+  source: Argument,
+  faultOptions: ScriptFaultOptions,
+  isValkey: boolean,
+): Argument => {
+  const names = `redis, ${isValkey ? "server, " : ""}_G, pcall, xpcall`;
+  const prefix = oneLine(prologue(faultOptions, isValkey));
+  return rewriteSource(source, (text) => {
     const shebang = SHEBANG.exec(text)?.[0] ?? "";
-    return `${shebang}${before}(function(${names}, ...) ${text.slice(shebang.length)}\nend)`;
+    return `${shebang}${prefix}(function(${names}, ...) ${text.slice(shebang.length)}\nend)`;
   });
 };
 
-/** Parses a {@link disturbed} script's reply. Returns `undefined` if the engine rejected the script. */
+/** Parses a {@link wrapWithFaults} script's reply. Returns `undefined` if the engine rejected the script. */
 export const readOutcome = <R>(
   reply: R | readonly R[] | null,
 ): { outcome: ScriptOutcome; reply: R | null } | undefined => {
@@ -59,15 +64,15 @@ export const readOutcome = <R>(
 
 // Run the script's body under `xpcall` rather than `pcall`, to keep a failed command's error table intact. Redis's
 // `pcall` would convert the table to a string, and the engine would then add "ERR" in front of that string.
-const prologue = ({ afterCalls, refusesPublish }: Disturbance, server: boolean): string => `
+const prologue = ({ afterCalls, refusesPublish }: ScriptFaultOptions, isValkey: boolean): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall
   local calls, stopped, refused = 0, false, false
-  ${SEALED}
+  ${SEALED_TABLE_LUA}
   local function check()
     if stopped or calls >= ${Number.isFinite(afterCalls) ? afterCalls : "math.huge"} then
       stopped = true
-      error('${TIMED_OUT}', 0)
+      error('${TIMEOUT_ERROR}', 0)
     end
   end
   local function table_of(failure, code)
@@ -88,7 +93,7 @@ return (function()
       calls = calls + 1
       if ${refusesPublish} and publishes((...)) then
         refused = true
-        return returned(catch(refuse, {err = "${NO_CHANNEL}"}))
+        return returned(catch(refuse, {err = "${CHANNEL_DENIED_ERROR}"}))
       end
       return returned(catch(call, ...))
     end
@@ -105,16 +110,16 @@ return (function()
     pcall = function(...) return uncaught(catch(...)) end,
     xpcall = function(...) return uncaught(xcatch(...)) end,
   }
-  ${server ? "own.server = own.redis" : ""}
+  ${isValkey ? "own.server = own.redis" : ""}
   own._G = sealed(own, globals)
   local function report(_, result)
-    if stopped then result = {err = '${TIMED_OUT}'} end
+    if stopped then result = {err = '${TIMEOUT_ERROR}'} end
     return {calls, stopped and 1 or 0, refused and 1 or 0, result}
   end
   return function(body)
     return report(xcatch(function()
       check()
-      return body(own.redis, ${server ? "own.server, " : ""}own._G, own.pcall, own.xpcall)
+      return body(own.redis, ${isValkey ? "own.server, " : ""}own._G, own.pcall, own.xpcall)
     end, function(failure) return table_of(failure, 'ERR ') end))
   end
 end)()`;

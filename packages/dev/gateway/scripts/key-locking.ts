@@ -1,17 +1,17 @@
 import { createHash } from "node:crypto";
-import { type Command, type CommandTable, word } from "../engine/commands.ts";
+import { type Command, type CommandTable, lowercaseArg } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { Reply } from "../reply.ts";
-import { type KeyCheck, keyCheck, rewritten } from "./script-prologue.ts";
+import { createPrologueBuilder, type PrologueBuilder, rewriteSource } from "./script-prologue.ts";
 
 /** Maximum number of cached digests. After eviction, the client gets NOSCRIPT and resends the source. */
-const REMEMBERED = 10_000;
+const MAX_CACHED_DIGESTS = 10_000;
 const SHEBANG = /^#!lua(?:[ \t]+([^\r\n]*))?\r?\n/;
 
 export const sha1 = (text: Argument): string => createHash("sha1").update(text).digest("hex");
 
 /** A command for the engine, and how to convert its reply. */
-export interface Prepared {
+export interface PreparedCommand {
   args: readonly Argument[];
   source?: Argument | undefined;
   reply?: (reply: Reply) => Reply;
@@ -29,17 +29,17 @@ export interface KeyLockingOptions {
  * the original source's digest.
  */
 export class KeyLocking {
-  readonly #prologue: KeyCheck;
+  readonly #prologue: PrologueBuilder;
   readonly #strict: boolean;
   readonly #digests = new Map<string, string>();
 
   constructor(table: CommandTable, valkey: boolean, options: KeyLockingOptions) {
-    this.#prologue = keyCheck(table, valkey, options.declaredKeysOnly ?? true);
+    this.#prologue = createPrologueBuilder(table, valkey, options.declaredKeysOnly ?? true);
     this.#strict = options.strictKeyLocking;
   }
 
-  prepare({ name, args }: Command): Prepared {
-    switch (name === "script" ? `script ${word(args[1])}` : name) {
+  prepare({ name, args }: Command): PreparedCommand {
+    switch (name === "script" ? `script ${lowercaseArg(args[1])}` : name) {
       case "eval":
       case "eval_ro":
         return this.#withSource(args, 1);
@@ -59,12 +59,12 @@ export class KeyLocking {
     }
   }
 
-  #withSource(args: readonly Argument[], at: number): Prepared {
-    const given = args[at];
-    const source = given && this.#checked(given);
-    if (!given || !source || source === given) return { args, source };
-    remember(this.#digests, sha1(given), sha1(source), REMEMBERED);
-    return { args: args.with(at, source), source };
+  #withSource(args: readonly Argument[], sourceIndex: number): PreparedCommand {
+    const original = args[sourceIndex];
+    const source = original && this.#addKeyChecks(original);
+    if (!original || !source || source === original) return { args, source };
+    setInLruCache(this.#digests, sha1(original), sha1(source), MAX_CACHED_DIGESTS);
+    return { args: args.with(sourceIndex, source), source };
   }
 
   #withDigests(args: readonly Argument[], from: number, to: number): readonly Argument[] {
@@ -75,39 +75,43 @@ export class KeyLocking {
   }
 
   /** Replaces the flag with key checks, or returns the original source if no change is needed. */
-  #checked(source: Argument): Argument {
+  #addKeyChecks(source: Argument): Argument {
     // Fast path: most scripts have no shebang, so check the first byte.
-    const marked = source[0] === "#" || source[0] === 0x23;
-    if (!marked && !this.#strict) return source;
-    return rewritten(source, (text) => (marked ? this.#underShebang(text) : this.#held(text)));
+    const hasShebang = source[0] === "#" || source[0] === 0x23;
+    if (!hasShebang && !this.#strict) return source;
+    return rewriteSource(source, (text) =>
+      hasShebang ? this.#rewriteShebang(text) : this.#withPrologue(text),
+    );
   }
 
-  #underShebang(text: string): string {
-    const [line, given = ""] = SHEBANG.exec(text) ?? [];
+  #rewriteShebang(text: string): string {
+    const [line, optionText = ""] = SHEBANG.exec(text) ?? [];
     if (line === undefined) return text;
     const body = text.slice(line.length);
-    const words = given.split(/[ \t]+/).filter(Boolean);
-    const flags = new Set(words.flatMap((word) => /^flags=(.*)/.exec(word)?.[1]?.split(",") ?? []));
-    const flagged = flags.delete("allow-key-locking");
+    const shebangOptions = optionText.split(/[ \t]+/).filter(Boolean);
+    const flags = new Set(
+      shebangOptions.flatMap((option) => /^flags=(.*)/.exec(option)?.[1]?.split(",") ?? []),
+    );
+    const allowsKeyLocking = flags.delete("allow-key-locking");
     // Drop `name=`, which Upstash accepts in EVAL but engines only allow for functions. Keep unknown options for the
     // engine to validate.
-    const kept = words.filter((word) => !/^(flags|name)=/.test(word));
-    if (flags.size > 0) kept.push(`flags=${[...flags].join(",")}`);
-    const shebang = ["#!lua", ...kept].join(" ");
-    if (!flagged && !this.#strict) return `${shebang}\n${body}`;
+    const keptOptions = shebangOptions.filter((option) => !/^(flags|name)=/.test(option));
+    if (flags.size > 0) keptOptions.push(`flags=${[...flags].join(",")}`);
+    const shebang = ["#!lua", ...keptOptions].join(" ");
+    if (!allowsKeyLocking && !this.#strict) return `${shebang}\n${body}`;
     // If `allow-key-locking` was the only option, replace the whole shebang line with the key checks.
-    return flagged && kept.length === 0
+    return allowsKeyLocking && keptOptions.length === 0
       ? `${this.#prologue(body)}\n${body}`
-      : `${shebang}\n${this.#held(body)}`;
+      : `${shebang}\n${this.#withPrologue(body)}`;
   }
 
-  #held(body: string): string {
+  #withPrologue(body: string): string {
     return `${this.#prologue(body)} ${body}`;
   }
 }
 
-export const remember = <V>(map: Map<string, V>, key: string, value: V, most: number): void => {
+export const setInLruCache = <V>(map: Map<string, V>, key: string, value: V, maxSize: number): void => {
   map.delete(key);
   map.set(key, value);
-  if (map.size > most) map.delete(map.keys().next().value as string);
+  if (map.size > maxSize) map.delete(map.keys().next().value as string);
 };

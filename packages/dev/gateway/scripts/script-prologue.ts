@@ -5,7 +5,7 @@ import type { Argument } from "../engine/connection.ts";
 export const oneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();
 
 /** `sealed(own, under)` returns a read-only table that looks up fields in `own`, then `under`. */
-export const SEALED = `
+export const SEALED_TABLE_LUA = `
   local function sealed(own, under)
     return setmetatable({}, {
       __index = function(_, name)
@@ -19,7 +19,7 @@ export const SEALED = `
   end`;
 
 /** Rewrites a script's source, preserving non-UTF-8 bytes. Returns the original if nothing changed. */
-export const rewritten = (source: Argument, rewrite: (text: string) => string): Argument => {
+export const rewriteSource = (source: Argument, rewrite: (text: string) => string): Argument => {
   const text = source.toString(typeof source === "string" ? undefined : "latin1");
   const changed = rewrite(text);
   if (changed === text) return source;
@@ -30,40 +30,40 @@ export const rewritten = (source: Argument, rewrite: (text: string) => string): 
  * Commands that access keys without naming them, so a script can't declare those keys in KEYS. SORT has a similar
  * problem: its key specification omits the keys that its BY and GET patterns access.
  */
-const WHOLE_DATABASE = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
+const WHOLE_DATABASE_COMMANDS = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
 const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
-  const specs = new Map(WHOLE_DATABASE.map((name) => [name, "*"]));
+  const specs = new Map(WHOLE_DATABASE_COMMANDS.map((name) => [name, "*"]));
   for (const { name, keys, flags } of table.values()) {
     // Scripts cannot call these commands, so they need no entry.
     if (keys.length === 0 || flags.has("noscript")) continue;
-    const store = name === "sort" ? ";k,1,STORE,r,0,1,0" : "";
-    specs.set(name, keys.join(";") + store);
+    const storeSpec = name === "sort" ? ";k,1,STORE,r,0,1,0" : "";
+    specs.set(name, keys.join(";") + storeSpec);
   }
   return specs;
 };
 
 /** The most common case: one key, in the first argument. */
-const FIRST_ARGUMENT = "i,1,,r,0,1,0";
+const FIRST_ARGUMENT_SPEC = "i,1,,r,0,1,0";
 
 /**
  * Builds a small Lua lookup table of the commands whose names appear in the script. Each value is a key specification,
- * 1 for `FIRST_ARGUMENT`, or false if the command has no keys. Without this table, the key check would search the list
+ * 1 for `FIRST_ARGUMENT_SPEC`, or false if the command has no keys. Without this table, the key check would search the list
  * of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
  */
-const namedIn = (source: string, table: CommandTable, specs: ReadonlyMap<string, string>): string => {
+const buildSpecLookup = (source: string, table: CommandTable, specs: ReadonlyMap<string, string>): string => {
   const fields: string[] = [];
   for (const name of new Set(source.toLowerCase().match(/[a-z][a-z0-9_.-]*/g))) {
     const spec = specs.get(name);
     // Subcommands are looked up in the full list.
     if (table.get(name)?.container) continue;
-    if (spec !== undefined) fields.push(`['${name}']=${spec === FIRST_ARGUMENT ? "1" : `'${spec}'`}`);
+    if (spec !== undefined) fields.push(`['${name}']=${spec === FIRST_ARGUMENT_SPEC ? "1" : `'${spec}'`}`);
     else if (table.has(name)) fields.push(`['${name}']=false`);
   }
   return fields.join(",");
 };
 
-export type KeyCheck = (source: string) => string;
+export type PrologueBuilder = (source: string) => string;
 
 /**
  * Generates the Lua prologue for `allow-key-locking` scripts. The prologue replaces `redis` with a copy whose `call`
@@ -73,20 +73,30 @@ export type KeyCheck = (source: string) => string;
  * The prologue shares the script's first line, so line numbers don't change. It makes no Redis calls, so billing is
  * unaffected.
  *
- * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
+ * @param isValkey - Whether the engine also exposes the API as `isValkey`, as Valkey does.
  * @param declaredKeysOnly - Whether every key must be in KEYS. If false, a key is also allowed if it shares a hash tag
  * with a key in KEYS.
  */
-export const keyCheck = (table: CommandTable, server: boolean, declaredKeysOnly: boolean): KeyCheck => {
+export const createPrologueBuilder = (
+  table: CommandTable,
+  isValkey: boolean,
+  declaredKeysOnly: boolean,
+): PrologueBuilder => {
   const specs = listSpecs(table);
-  const list = `\\n${[...specs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
-  return (source) => oneLine(prologue(list, namedIn(source, table, specs), server, declaredKeysOnly));
+  const specList = `\\n${[...specs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
+  return (source) =>
+    oneLine(prologue(specList, buildSpecLookup(source, table, specs), isValkey, declaredKeysOnly));
 };
 
-const prologue = (list: string, named: string, server: boolean, declaredKeysOnly: boolean): string => `
-local redis, ${server ? "server, " : ""}_G, loadstring, load = (function()
-  local engine, globals, specs = redis, _G, '${list}'
-  local named = {${named}}
+const prologue = (
+  specList: string,
+  specLookup: string,
+  isValkey: boolean,
+  declaredKeysOnly: boolean,
+): string => `
+local redis, ${isValkey ? "server, " : ""}_G, loadstring, load = (function()
+  local engine, globals, specs = redis, _G, '${specList}'
+  local named = {${specLookup}}
   local declared, locked = {}, {}
   local function tag(key) return string.match(key, '^[^{]*{([^}]+)}') end
   for i = 1, #KEYS do
@@ -150,7 +160,7 @@ local redis, ${server ? "server, " : ""}_G, loadstring, load = (function()
     end
     return nil
   end
-${SEALED}
+${SEALED_TABLE_LUA}
   local function no_code() return error({err = "ERR code built at run time is not allowed in Lua scripts when 'allow-key-locking' flag is set"}, 0) end
   local checked = sealed({
     call = function(...)
@@ -162,7 +172,7 @@ ${SEALED}
       return undeclared({...}, select('#', ...)) or engine.pcall(...)
     end,
   }, engine)
-  local own = {redis = checked, ${server ? "server = checked, " : ""}loadstring = no_code, load = no_code}
+  local own = {redis = checked, ${isValkey ? "server = checked, " : ""}loadstring = no_code, load = no_code}
   own._G = sealed(own, globals)
-  return checked, ${server ? "checked, " : ""}own._G, no_code, no_code
+  return checked, ${isValkey ? "checked, " : ""}own._G, no_code, no_code
 end)()`;

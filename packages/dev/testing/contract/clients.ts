@@ -33,38 +33,41 @@ export interface ContractClients {
 const CONDITION_TIMEOUT = { timeout: 10_000, interval: 10 };
 
 export function contractClients({ makeStore, closeStore }: StoreContract): ContractClients {
-  const unique = crypto.randomUUID();
-  const namespace = `contract-${unique}`;
+  const runId = crypto.randomUUID();
+  const namespace = `contract-${runId}`;
   const stores: Store[] = [];
-  let names = 0;
-  let watching: Promise<Locks> | undefined;
+  let nameCounter = 0;
+  let observerPromise: Promise<Locks> | undefined;
   afterAll(async () => {
     for (const store of stores) await closeStore?.(store);
   });
 
   async function store(): Promise<Store> {
-    const made = await makeStore();
-    stores.push(made);
-    return made;
+    const created = await makeStore();
+    stores.push(created);
+    return created;
   }
   async function locks(options: Partial<LocksOptions> = {}): Promise<Locks> {
     return createLocks({ namespace, ...options, store: options.store ?? (await store()) });
   }
   async function untilWaiting(name: string, count: number): Promise<void> {
-    watching ??= locks();
-    const watch = await watching;
-    await vi.waitFor(async () => expect((await watch.inspect(name)).waiting).toBe(count), CONDITION_TIMEOUT);
+    observerPromise ??= locks();
+    const observer = await observerPromise;
+    await vi.waitFor(
+      async () => expect((await observer.inspect(name)).waiting).toBe(count),
+      CONDITION_TIMEOUT,
+    );
   }
   return {
     store,
     locks,
     untilWaiting,
-    name: () => `${unique}-${++names}`,
-    enqueue: enqueueBy(untilWaiting),
+    name: () => `${runId}-${++nameCounter}`,
+    enqueue: createEnqueue(untilWaiting),
   };
 }
 
-export function enqueueBy(untilWaiting: ContractClients["untilWaiting"]): ContractClients["enqueue"] {
+export function createEnqueue(untilWaiting: ContractClients["untilWaiting"]): ContractClients["enqueue"] {
   return async (name, ...waits) => {
     const started: ReturnType<(typeof waits)[number]>[] = [];
     for (const wait of waits) {
@@ -83,8 +86,8 @@ export function enqueueBy(untilWaiting: ContractClients["untilWaiting"]): Contra
  */
 export function killable(store: Store): { readonly store: Store; die(): Promise<void> } {
   let dead = false;
-  const sent: Promise<unknown>[] = [];
-  const cut = new AbortController();
+  const inFlight: Promise<unknown>[] = [];
+  const killController = new AbortController();
   const never = () => new Promise<never>(() => {});
   return {
     store: {
@@ -92,22 +95,22 @@ export function killable(store: Store): { readonly store: Store; die(): Promise<
       run: async (...args) => {
         if (dead) return never();
         const reply = store.run(...args);
-        sent.push(reply);
-        return reply.then((answer) => (dead ? never() : answer));
+        inFlight.push(reply);
+        return reply.then((value) => (dead ? never() : value));
       },
       ...(store.subscribe && {
-        subscribe: (channel: string, hear: (message: string) => void, signal: AbortSignal) =>
+        subscribe: (channel: string, onMessage: (message: string) => void, signal: AbortSignal) =>
           store.subscribe?.(
             channel,
-            (message) => dead || hear(message),
-            AbortSignal.any([signal, cut.signal]),
+            (message) => dead || onMessage(message),
+            AbortSignal.any([signal, killController.signal]),
           ) as never,
       }),
     },
     async die() {
       dead = true;
-      cut.abort();
-      await Promise.allSettled(sent);
+      killController.abort();
+      await Promise.allSettled(inFlight);
     },
   };
 }
@@ -120,20 +123,21 @@ export function withoutWakeUps(store: Store): Store {
 
 export function namesContract({ enqueue, locks, name }: ContractClients): void {
   it("P11 names with special characters or of maximum length are distinct locks and are listed unchanged", async () => {
-    const mine = await locks();
+    const client = await locks();
     const prefix = name();
-    const endings = " |  |\n|{|}|{}|%|%0020|*|?|[a]|\\|:queue|ключ|🔑|\ud800|\u0000".split("|");
+    const suffixes = " |  |\n|{|}|{}|%|%0020|*|?|[a]|\\|:queue|ключ|🔑|\ud800|\u0000".split("|");
     const names = [
       prefix,
-      ...endings.map((ending) => prefix + ending),
+      ...suffixes.map((suffix) => prefix + suffix),
       prefix + "x".repeat(512 - prefix.length),
     ];
-    for (const one of names) expect(await mine.tryAcquire(one), JSON.stringify(one)).not.toBeNull();
-    for (const one of names) expect((await mine.inspect(one)).name).toBe(one);
+    for (const lockName of names)
+      expect(await client.tryAcquire(lockName), JSON.stringify(lockName)).not.toBeNull();
+    for (const lockName of names) expect((await client.inspect(lockName)).name).toBe(lockName);
     const listed: string[] = [];
     let cursor: string | undefined;
     do {
-      const page = await mine.list({ prefix, ...(cursor && { cursor }), limit: 1000 });
+      const page = await client.list({ prefix, ...(cursor && { cursor }), limit: 1000 });
       listed.push(...page.locks.map((lock) => lock.name));
       cursor = page.cursor;
     } while (cursor);
@@ -141,12 +145,12 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
   });
 
   it("P11 a name in use as one kind of lock cannot be acquired as another", async () => {
-    const mine = await locks();
+    const client = await locks();
     const lock = name();
-    await mine.acquire(lock);
+    await client.acquire(lock);
     const mismatch = { code: "kind-mismatch" };
-    await expect(mine.readWrite(lock).read.tryAcquire()).rejects.toMatchObject(mismatch);
-    await expect(mine.semaphore(lock, { permits: 1 }).tryAcquire()).rejects.toMatchObject(mismatch);
+    await expect(client.readWrite(lock).read.tryAcquire()).rejects.toMatchObject(mismatch);
+    await expect(client.semaphore(lock, { permits: 1 }).tryAcquire()).rejects.toMatchObject(mismatch);
   });
 
   it("inspect returns holders and waiters with their metadata, but not the owner token", async () => {
@@ -154,20 +158,20 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
     const lock = name();
     const metadata = { who: "ключ 🔑", n: 1, list: ["1", 1e21, null, true, "a  b"] };
     const lease = await ours.acquire(lock, { metadata });
-    const caller = new AbortController();
+    const controller = new AbortController();
     const [waiting] = await enqueue(lock, () =>
-      theirs.acquire(lock, { metadata: "1", signal: caller.signal }),
+      theirs.acquire(lock, { metadata: "1", signal: controller.signal }),
     );
-    const seen = await ours.inspect(lock);
-    expect(seen).toMatchObject({
+    const inspection = await ours.inspect(lock);
+    expect(inspection).toMatchObject({
       kind: "mutex",
       held: true,
       lastFence: lease.fence,
       holders: [{ fence: lease.fence, metadata }],
       waiters: [{ position: 1, metadata: "1" }],
     });
-    expect(JSON.stringify(seen)).not.toContain(lease.owner);
-    caller.abort("seen");
+    expect(JSON.stringify(inspection)).not.toContain(lease.owner);
+    controller.abort("seen");
     await expect(waiting).rejects.toBe("seen");
   });
 }

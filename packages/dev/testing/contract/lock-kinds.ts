@@ -3,10 +3,10 @@ import { expect, it, vi } from "vitest";
 import type { ContractClients } from "./clients.ts";
 
 export function readWriteContract({ enqueue, locks, name }: ContractClients): void {
-  const of = async (lock: string) => (await locks()).readWrite(lock);
+  const openLock = async (lock: string) => (await locks()).readWrite(lock);
 
   it("readers share the lock, and a writer holds it exclusively", async () => {
-    const [a, b, c] = await twice(name(), of);
+    const [a, b, c] = await openThree(name(), openLock);
     const readers = [await a.read.acquire(), await b.read.acquire()];
     expect(await c.write.tryAcquire()).toBeNull();
     for (const reader of readers) expect(await reader.release()).toBe("released");
@@ -18,7 +18,7 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
 
   it("P6 a reader waits behind a writer that was already waiting", async () => {
     const lock = name();
-    const [a, b, c] = await twice(lock, of);
+    const [a, b, c] = await openThree(lock, openLock);
     const first = await a.read.acquire();
     const [writing, reading] = await enqueue(
       lock,
@@ -34,19 +34,19 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
 
   it("a reader's lease expires even while another reader keeps renewing its own lease", async () => {
     const lock = name();
-    const [a, b, c] = await twice(lock, of);
-    const dead = await a.read.acquire({ ttlMs: 500 });
-    const live = await b.read.acquire({ ttlMs: 700, renew: true });
-    await vi.waitFor(() => expect(dead.signal.aborted).toBe(true), 3000);
-    expect(live.remainingMs()).toBeGreaterThan(0);
-    await live.release();
+    const [a, b, c] = await openThree(lock, openLock);
+    const expiringLease = await a.read.acquire({ ttlMs: 500 });
+    const renewedLease = await b.read.acquire({ ttlMs: 700, renew: true });
+    await vi.waitFor(() => expect(expiringLease.signal.aborted).toBe(true), 3000);
+    expect(renewedLease.remainingMs()).toBeGreaterThan(0);
+    await renewedLease.release();
     const writer = await c.write.acquire({ waitMs: 2000 });
-    expect(writer.fence).toBeGreaterThan(live.fence);
+    expect(writer.fence).toBeGreaterThan(renewedLease.fence);
   });
 
   it("a writer can downgrade to a reader, and a reader can upgrade only if there are no other readers", async () => {
     const lock = name();
-    const [a, b] = await twice(lock, of);
+    const [a, b] = await openThree(lock, openLock);
     const lease = await a.write.acquire();
     await a.downgrade(lease);
     const other = await b.read.acquire({ waitMs: 0 });
@@ -60,21 +60,21 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 }
 
-async function twice<T>(lock: string, of: (lock: string) => Promise<T>): Promise<[T, T, T]> {
-  return [await of(lock), await of(lock), await of(lock)];
+async function openThree<T>(lock: string, open: (lock: string) => Promise<T>): Promise<[T, T, T]> {
+  return [await open(lock), await open(lock), await open(lock)];
 }
 
-function wrongClock(byMs: number): Clock {
-  return { ...systemClock, wall: () => systemClock.wall() + byMs };
+function skewedClock(offsetMs: number): Clock {
+  return { ...systemClock, wall: () => systemClock.wall() + offsetMs };
 }
 
 export function semaphoreContract({ enqueue, locks, name }: ContractClients): void {
-  const of = async (lock: string, permits: number, options = {}) =>
+  const openSemaphore = async (lock: string, permits: number, options = {}) =>
     (await locks(options)).semaphore(lock, { permits });
 
   it("grants a lease only if its weight fits in the remaining permits", async () => {
     const lock = name();
-    const [a, b] = [await of(lock, 3), await of(lock, 3)];
+    const [a, b] = [await openSemaphore(lock, 3), await openSemaphore(lock, 3)];
     const heavy = await a.acquire({ weight: 2 });
     const light = await b.acquire();
     expect(await b.tryAcquire()).toBeNull();
@@ -86,7 +86,11 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
 
   it("P1 a holder with a long TTL keeps its permit when another holder's short lease expires", async () => {
     const lock = name();
-    const [a, b, c] = [await of(lock, 2), await of(lock, 2), await of(lock, 2)];
+    const [a, b, c] = [
+      await openSemaphore(lock, 2),
+      await openSemaphore(lock, 2),
+      await openSemaphore(lock, 2),
+    ];
     const long = await a.acquire({ ttlMs: 60_000 });
     const short = await b.acquire({ ttlMs: 800 });
     await vi.waitFor(() => expect(short.signal.aborted).toBe(true), 3000);
@@ -97,22 +101,26 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
 
   it("P1 a client whose clock is wrong by hours neither steals nor loses a permit", async () => {
     const lock = name();
-    const right = await of(lock, 1);
-    for (const byMs of [-7_200_000, 6000, 7_200_000]) {
-      const lease = await right.acquire({ ttlMs: 30_000 });
-      const wrong = await of(lock, 1, { clock: wrongClock(byMs) });
-      expect(await wrong.tryAcquire()).toBeNull();
+    const accurateClient = await openSemaphore(lock, 1);
+    for (const offsetMs of [-7_200_000, 6000, 7_200_000]) {
+      const lease = await accurateClient.acquire({ ttlMs: 30_000 });
+      const skewedClient = await openSemaphore(lock, 1, { clock: skewedClock(offsetMs) });
+      expect(await skewedClient.tryAcquire()).toBeNull();
       await lease.release();
-      const theirs = await wrong.acquire({ ttlMs: 30_000 });
+      const theirs = await skewedClient.acquire({ ttlMs: 30_000 });
       expect(theirs.remainingMs()).toBeGreaterThan(20_000);
-      expect(await right.tryAcquire()).toBeNull();
+      expect(await accurateClient.tryAcquire()).toBeNull();
       expect(await theirs.release()).toBe("released");
     }
   });
 
   it("P6 a waiter that needs fewer permits doesn't overtake an earlier waiter that needs more", async () => {
     const lock = name();
-    const [a, b, c] = [await of(lock, 2), await of(lock, 2), await of(lock, 2)];
+    const [a, b, c] = [
+      await openSemaphore(lock, 2),
+      await openSemaphore(lock, 2),
+      await openSemaphore(lock, 2),
+    ];
     const holder = await a.acquire();
     const [heavy, light] = await enqueue(
       lock,
@@ -128,18 +136,18 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
 
   it("each caller's own permit limit applies; resizing to fewer permits affects all callers", async () => {
     const lock = name();
-    const [two, three] = [await of(lock, 2), await of(lock, 3)];
-    const leases = [await two.acquire(), await two.acquire()];
-    expect(await two.tryAcquire()).toBeNull();
-    leases.push(await three.acquire());
-    expect(await three.tryAcquire()).toBeNull();
-    await two.resize(1);
+    const [twoPermits, threePermits] = [await openSemaphore(lock, 2), await openSemaphore(lock, 3)];
+    const leases = [await twoPermits.acquire(), await twoPermits.acquire()];
+    expect(await twoPermits.tryAcquire()).toBeNull();
+    leases.push(await threePermits.acquire());
+    expect(await threePermits.tryAcquire()).toBeNull();
+    await twoPermits.resize(1);
     for (const lease of leases.slice(1)) await lease.release();
-    expect(await three.tryAcquire()).toBeNull();
+    expect(await threePermits.tryAcquire()).toBeNull();
   });
 }
 
-export function severalContract({ locks, name, untilWaiting }: ContractClients): void {
+export function multipleLocksContract({ locks, name, untilWaiting }: ContractClients): void {
   it("acquireAll acquires all the locks or none, and ignores duplicate names", async () => {
     const [ours, theirs] = [await locks(), await locks()];
     const [a, b, c] = [name(), name(), name()];
@@ -157,34 +165,34 @@ export function severalContract({ locks, name, untilWaiting }: ContractClients):
   });
 
   it("acquireAll doesn't deadlock if callers request overlapping locks in opposite orders", async () => {
-    const all = [name(), name(), name()];
-    const inside = new Set<string>();
-    const work = async (_: unknown, worker: number) => {
-      const mine = await locks();
+    const allNames = [name(), name(), name()];
+    const heldNames = new Set<string>();
+    const runWorker = async (_: unknown, worker: number) => {
+      const client = await locks();
       for (let round = 0; round < 3; round++) {
-        const wanted = worker % 2 ? all.slice(round % 2) : all.slice(0, 2 + (round % 2)).reverse();
-        const lease = await mine.acquireAll(wanted, { waitMs: 20_000 });
-        for (const name of wanted) {
-          expect(inside.has(name)).toBe(false);
-          inside.add(name);
+        const names = worker % 2 ? allNames.slice(round % 2) : allNames.slice(0, 2 + (round % 2)).reverse();
+        const lease = await client.acquireAll(names, { waitMs: 20_000 });
+        for (const name of names) {
+          expect(heldNames.has(name)).toBe(false);
+          heldNames.add(name);
         }
         await new Promise((resolve) => setTimeout(resolve, 1));
-        for (const name of wanted) inside.delete(name);
+        for (const name of names) heldNames.delete(name);
         expect(await lease.release()).toBe("released");
       }
     };
-    await Promise.all(Array.from({ length: 4 }, work));
+    await Promise.all(Array.from({ length: 4 }, runWorker));
   });
 
   it("an aborted acquireAll releases the locks it had already acquired", async () => {
     const [ours, theirs] = [await locks(), await locks()];
     const [a, b] = [name(), name()].sort() as [string, string];
     const holder = await theirs.acquire(b);
-    const caller = new AbortController();
-    const waiting = ours.acquireAll([a, b], { signal: caller.signal });
+    const controller = new AbortController();
+    const waiting = ours.acquireAll([a, b], { signal: controller.signal });
     waiting.catch(() => {});
     await untilWaiting(b, 1);
-    caller.abort("enough");
+    controller.abort("enough");
     await expect(waiting).rejects.toBe("enough");
     await untilWaiting(b, 0);
     await (await theirs.acquire(a, { waitMs: 5000 })).release();

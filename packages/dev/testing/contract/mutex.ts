@@ -3,10 +3,10 @@ import { expect, it, vi } from "vitest";
 import { type ContractClients, killable } from "./clients.ts";
 
 export function mutexContract({ locks, name, store }: ContractClients): void {
-  const two = async () => ({ ours: await locks(), theirs: await locks(), lock: name() });
+  const setupTwoClients = async () => ({ ours: await locks(), theirs: await locks(), lock: name() });
 
   it("P1 while a lock is held, other callers get null or time out, and the holder's lease is unaffected", async () => {
-    const { ours, theirs, lock } = await two();
+    const { ours, theirs, lock } = await setupTwoClients();
     const lease = await ours.acquire(lock, { ttlMs: 20_000 });
     expect(await theirs.tryAcquire(lock, { ttlMs: 1000 })).toBeNull();
     expect(await ours.tryAcquire(lock)).toBeNull();
@@ -20,50 +20,50 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   it("P1 clients that increment a counter under the lock never lose an update", async () => {
     const lock = name();
     let count = 0;
-    let inside = 0;
-    const work = async () => {
-      const mine = await locks();
+    let activeHolders = 0;
+    const runWorker = async () => {
+      const client = await locks();
       for (let i = 0; i < 3; i++)
-        await mine.request(lock, { waitMs: 20_000 }, async () => {
-          expect(++inside).toBe(1);
+        await client.request(lock, { waitMs: 20_000 }, async () => {
+          expect(++activeHolders).toBe(1);
           const before = count;
           await new Promise((resolve) => setTimeout(resolve, 1));
           count = before + 1;
-          inside--;
+          activeHolders--;
         });
     };
-    await Promise.all(Array.from({ length: 6 }, work));
+    await Promise.all(Array.from({ length: 6 }, runWorker));
     expect(count).toBe(18);
   });
 
   it("P2 fencing tokens increase after release, expiry and forced release", async () => {
-    const mine = await locks();
+    const client = await locks();
     const lock = name();
     const fences: number[] = [];
-    const ends: ((lease: Lease) => Promise<unknown>)[] = [
+    const leaseEnders: ((lease: Lease) => Promise<unknown>)[] = [
       (lease) => lease.release(),
-      () => mine.forceRelease(lock),
+      () => client.forceRelease(lock),
       (lease) => vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 5000),
     ];
-    for (const end of [...ends, ...ends]) {
-      const lease = await mine.acquire(lock, { ttlMs: 800 });
+    for (const endLease of [...leaseEnders, ...leaseEnders]) {
+      const lease = await client.acquire(lock, { ttlMs: 800 });
       fences.push(lease.fence);
-      await end(lease);
+      await endLease(lease);
     }
     expect(fences).toEqual([...new Set(fences)].sort((a, b) => a - b));
     expect(fences.every(Number.isSafeInteger)).toBe(true);
   });
 
   it("P5 a holder notices the loss of its lease even if the server stops responding", async () => {
-    const { store: cut, die } = killable(await store());
-    const lease = await (await locks({ store: cut })).acquire(name(), { ttlMs: 600, renew: true });
+    const { store: killableStore, die } = killable(await store());
+    const lease = await (await locks({ store: killableStore })).acquire(name(), { ttlMs: 600, renew: true });
     await die();
     await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 3000);
     expect(lease.remainingMs()).toBe(0);
   });
 
   it("P8 an automatically renewed lease keeps the lock past its TTL until it's released", async () => {
-    const { ours, theirs, lock } = await two();
+    const { ours, theirs, lock } = await setupTwoClients();
     const lease = await ours.acquire(lock, { ttlMs: 1500, renew: true });
     await new Promise((resolve) => setTimeout(resolve, 2000));
     expect(lease.signal.aborted).toBe(false);
@@ -80,11 +80,11 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   });
 
   it("another client can adopt a lease, and a retry with the same attemptId returns the same lease", async () => {
-    const { ours, theirs, lock } = await two();
+    const { ours, theirs, lock } = await setupTwoClients();
     const attemptId = `attempt-${crypto.randomUUID()}`;
     const lease = await ours.acquire(lock, { attemptId });
-    const again = await theirs.acquire(lock, { attemptId });
-    expect([again.owner, again.fence]).toEqual([lease.owner, lease.fence]);
+    const retriedLease = await theirs.acquire(lock, { attemptId });
+    expect([retriedLease.owner, retriedLease.fence]).toEqual([lease.owner, lease.fence]);
     const adopted = theirs.adopt(JSON.parse(JSON.stringify(lease)));
     expect(await adopted.extend()).toBeGreaterThan(0);
     expect(await adopted.release()).toBe("released");
@@ -92,7 +92,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   });
 
   it("after a forced release, the holder's extend() and release() report the lease as lost", async () => {
-    const { ours, theirs, lock } = await two();
+    const { ours, theirs, lock } = await setupTwoClients();
     const lease = await ours.acquire(lock);
     expect(await theirs.forceRelease(lock)).toBe(true);
     expect(await theirs.forceRelease(lock)).toBe(false);
@@ -101,7 +101,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   });
 
   it("lockDelayMs keeps the lock unavailable for that long after the lease expires", async () => {
-    const { ours, theirs, lock } = await two();
+    const { ours, theirs, lock } = await setupTwoClients();
     const lease = await ours.acquire(lock, { ttlMs: 800, lockDelayMs: 500 });
     const next = await theirs.acquire(lock);
     // A fencing token is the server's acquisition time in microseconds.

@@ -2,7 +2,7 @@ import type { Lease, Locks, Reply, Store } from "@holdfast/sdk";
 import { expect, it } from "vitest";
 import { type ContractClients, createScript } from "./clients.ts";
 
-function repeating(store: Store): Store {
+function withDuplicateRequests(store: Store): Store {
   return {
     ...store,
     run: async (...args) => {
@@ -14,7 +14,7 @@ function repeating(store: Store): Store {
 
 type Acquire = (locks: Locks, lock: string) => Promise<Lease>;
 
-const acquires: Record<string, Acquire> = {
+const acquireByKind: Record<string, Acquire> = {
   mutex: (locks, lock) => locks.acquire(lock),
   reader: (locks, lock) => locks.readWrite(lock).read.acquire(),
   writer: (locks, lock) => locks.readWrite(lock).write.acquire(),
@@ -22,35 +22,38 @@ const acquires: Record<string, Acquire> = {
   "set of names": (locks, lock) => locks.acquireAll([lock, `${lock}-2`]),
 };
 
-export function repeatedContract({ enqueue, locks, name, store }: ContractClients): void {
-  it.each(Object.keys(acquires))(
+export function duplicateRequestsContract({ enqueue, locks, name, store }: ContractClients): void {
+  it.each(Object.keys(acquireByKind))(
     "P3 acquiring, extending, and releasing a %s take effect once even if every request is sent twice",
     async (kind) => {
-      const acquire = acquires[kind] as Acquire;
-      const [mine, watch] = [await locks({ store: repeating(await store()) }), await locks()];
+      const acquire = acquireByKind[kind] as Acquire;
+      const [client, observer] = [
+        await locks({ store: withDuplicateRequests(await store()) }),
+        await locks(),
+      ];
       const lock = name();
-      const unused = { held: false, used: 0, waiting: 0 };
-      const first = await acquire(mine, lock);
-      expect((await watch.inspect(lock)).holders).toHaveLength(1);
+      const idleState = { held: false, used: 0, waiting: 0 };
+      const first = await acquire(client, lock);
+      expect((await observer.inspect(lock)).holders).toHaveLength(1);
       expect(await first.extend(20_000)).toBeGreaterThan(15_000);
       expect(await first.release()).toBe("released");
-      expect(await watch.inspect(lock)).toMatchObject(unused);
+      expect(await observer.inspect(lock)).toMatchObject(idleState);
 
       // To make a reader wait, hold a write lock, because readers don't block each other.
-      const held = await (acquires[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
-      const [waiting] = await enqueue(lock, () => acquire(mine, lock));
+      const held = await (acquireByKind[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
+      const [waiting] = await enqueue(lock, () => acquire(client, lock));
       await held.release();
       const lease = (await waiting) as Lease;
       expect(held.fence).toBeGreaterThan(first.fence);
       expect(lease.fence).toBeGreaterThan(held.fence);
       expect(await lease.release()).toBe("released");
-      expect(await watch.inspect(lock)).toMatchObject(unused);
+      expect(await observer.inspect(lock)).toMatchObject(idleState);
     },
   );
 }
 
 /** Strings that a client library or proxy might alter. */
-const TEXTS = [
+const TRICKY_STRINGS = [
   "",
   " ",
   "OK",
@@ -77,12 +80,12 @@ export function repliesContract({ store, name }: ContractClients): void {
   it("passes keys and arguments to a script and back unchanged", async () => {
     const { run } = await store();
     const tag = `{${name()}}`;
-    const keys = TEXTS.map((text) => `${tag}-${text.slice(0, 20)}`);
-    const sizes = TEXTS.map((text) => new TextEncoder().encode(text).length);
+    const keys = TRICKY_STRINGS.map((text) => `${tag}-${text.slice(0, 20)}`);
+    const sizes = TRICKY_STRINGS.map((text) => new TextEncoder().encode(text).length);
     const echo = await createScript(
       "local sizes = {} for i, text in ipairs(ARGV) do sizes[i] = #text end return { KEYS, ARGV, sizes }",
     );
-    expect(await run(echo, keys, TEXTS)).toEqual([keys, TEXTS, sizes]);
+    expect(await run(echo, keys, TRICKY_STRINGS)).toEqual([keys, TRICKY_STRINGS, sizes]);
   });
 
   it.each([

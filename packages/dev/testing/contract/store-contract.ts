@@ -8,9 +8,9 @@ import {
   namesContract,
   type StoreContract,
 } from "./clients.ts";
-import { readWriteContract, semaphoreContract, severalContract } from "./lock-kinds.ts";
+import { multipleLocksContract, readWriteContract, semaphoreContract } from "./lock-kinds.ts";
 import { mutexContract } from "./mutex.ts";
-import { repeatedContract, repliesContract } from "./retries-and-replies.ts";
+import { duplicateRequestsContract, repliesContract } from "./retries-and-replies.ts";
 import { waitingContract, wakeUpContract } from "./waiting.ts";
 
 export type { StoreContract } from "./clients.ts";
@@ -20,8 +20,8 @@ export function locksContract(clients: ContractClients): void {
   describe("waiting", () => waitingContract(clients));
   describe("read/write locks", () => readWriteContract(clients));
   describe("semaphores", () => semaphoreContract(clients));
-  describe("multiple locks", () => severalContract(clients));
-  describe("duplicated requests", () => repeatedContract(clients));
+  describe("multiple locks", () => multipleLocksContract(clients));
+  describe("duplicated requests", () => duplicateRequestsContract(clients));
 }
 
 /**
@@ -48,10 +48,10 @@ export function storeContract(contract: StoreContract): void {
 
 function runContract({ store, name }: ContractClients): void {
   /** A script that no server has cached. */
-  const fresh = (source: string) => createScript(`${source} -- ${crypto.randomUUID()}`);
+  const uncachedScript = (source: string) => createScript(`${source} -- ${crypto.randomUUID()}`);
 
   it("runs a script whether or not the server has it cached", async () => {
-    const script = await fresh("return ARGV[1]");
+    const script = await uncachedScript("return ARGV[1]");
     const first = await store();
     expect(await first.run(script, [name()], ["a"])).toBe("a");
     expect(await first.run(script, [name()], ["b"])).toBe("b");
@@ -60,21 +60,21 @@ function runContract({ store, name }: ContractClients): void {
 
   it("returns the right reply to each concurrent call, even before the script is cached", async () => {
     const { run } = await store();
-    const script = await fresh("return { KEYS[1], ARGV[1] }");
+    const script = await uncachedScript("return { KEYS[1], ARGV[1] }");
     const key = name();
-    const texts = Array.from({ length: 100 }, (_, i) => `answer-${i}`);
-    const replies = await Promise.all(texts.map((text) => run(script, [key], [text])));
-    expect(replies).toEqual(texts.map((text) => [key, text]));
+    const values = Array.from({ length: 100 }, (_, i) => `answer-${i}`);
+    const replies = await Promise.all(values.map((text) => run(script, [key], [text])));
+    expect(replies).toEqual(values.map((text) => [key, text]));
   });
 
   it("runs a script atomically when several clients call it concurrently", async () => {
     const key = name();
-    const count = await fresh(
+    const incrementScript = await uncachedScript(
       "local n = tonumber(redis.call('GET', KEYS[1]) or '0') redis.call('SET', KEYS[1], n + 1, 'PX', 60000) return n + 1",
     );
     const stores = await Promise.all([store(), store(), store()]);
     const counts = await Promise.all(
-      stores.flatMap(({ run }) => Array.from({ length: 20 }, () => run(count, [key], []))),
+      stores.flatMap(({ run }) => Array.from({ length: 20 }, () => run(incrementScript, [key], []))),
     );
     expect(new Set(counts).size).toBe(60);
     expect(Math.max(...(counts as number[]))).toBe(60);
@@ -84,17 +84,23 @@ function runContract({ store, name }: ContractClients): void {
     const { run } = await store();
     const key = name();
     await run(
-      await fresh("redis.call('SADD', KEYS[1], 'a') return redis.call('PEXPIRE', KEYS[1], 60000)"),
+      await uncachedScript("redis.call('SADD', KEYS[1], 'a') return redis.call('PEXPIRE', KEYS[1], 60000)"),
       [key],
       [],
     );
-    await expect(run(await fresh("return redis.call('GET', KEYS[1])"), [key], [])).rejects.toMatchObject({
+    await expect(
+      run(await uncachedScript("return redis.call('GET', KEYS[1])"), [key], []),
+    ).rejects.toMatchObject({
       code: "kind-mismatch",
     });
-    await expect(run(await fresh("return redis.call('NOSUCHCOMMAND')"), [key], [])).rejects.toMatchObject({
+    await expect(
+      run(await uncachedScript("return redis.call('NOSUCHCOMMAND')"), [key], []),
+    ).rejects.toMatchObject({
       code: "refused",
     });
-    await expect(run(await fresh("this is not Lua"), [key], [])).rejects.toMatchObject({ code: "refused" });
+    await expect(run(await uncachedScript("this is not Lua"), [key], [])).rejects.toMatchObject({
+      code: "refused",
+    });
   });
 
   it("P10 errors don't reveal keys, arguments, or script source", async () => {
@@ -104,14 +110,14 @@ function runContract({ store, name }: ContractClients): void {
       "return redis.call('GET', KEYS[1], ARGV[1])",
       "return redis.error_reply(ARGV[1])",
     ]) {
-      const script = await fresh(`local secretOfTheSource = 1 ${source}`);
+      const script = await uncachedScript(`local secretOfTheSource = 1 ${source}`);
       const error = await run(script, [`${name()}-secretKey`], ["SecretArgument"]).catch(
         (error: unknown) => error,
       );
       expect(error).toBeInstanceOf(HoldfastError);
-      const shown = `${(error as Error).stack} ${JSON.stringify(error, Object.getOwnPropertyNames(error))} ${String((error as Error).cause)}`;
+      const errorText = `${(error as Error).stack} ${JSON.stringify(error, Object.getOwnPropertyNames(error))} ${String((error as Error).cause)}`;
       for (const secret of ["secretKey", "SecretArgument", "secretOfTheSource"])
-        expect(shown).not.toContain(secret);
+        expect(errorText).not.toContain(secret);
     }
   });
 
@@ -119,32 +125,32 @@ function runContract({ store, name }: ContractClients): void {
     const { run } = await store();
     const key = name();
     const reason = { any: "reason" };
-    const set = await fresh("return redis.call('SET', KEYS[1], '1', 'PX', 60000)");
-    await expect(run(set, [key], [], { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
-    expect(await run(await fresh("return redis.call('GET', KEYS[1])"), [key], [])).toBeNull();
+    const setScript = await uncachedScript("return redis.call('SET', KEYS[1], '1', 'PX', 60000)");
+    await expect(run(setScript, [key], [], { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
+    expect(await run(await uncachedScript("return redis.call('GET', KEYS[1])"), [key], [])).toBeNull();
   });
 
   it("rejects with the abort reason if the signal aborts during the call", async () => {
     const { run } = await store();
-    const script = await fresh("return 1");
+    const script = await uncachedScript("return 1");
     await run(script, [name()], []);
     for (const reason of [1, ["granted"], new Error("enough"), new HoldfastError("lost", "another lease")]) {
-      const caller = new AbortController();
-      const running = run(script, [name()], [], { signal: caller.signal });
-      caller.abort(reason);
+      const controller = new AbortController();
+      const running = run(script, [name()], [], { signal: controller.signal });
+      controller.abort(reason);
       await expect(running).rejects.toBe(reason);
     }
   });
 
   it("calls onSend and leaves no listeners on the abort signal", async () => {
     const { run } = await store();
-    const script = await fresh("return 1");
+    const script = await uncachedScript("return 1");
     const { signal } = new AbortController();
     const listeners = watchListeners(signal);
-    let sent = 0;
-    const options = { signal, onSend: () => sent++, budgetMs: 10_000, attemptMs: 5000 };
+    let sendCount = 0;
+    const options = { signal, onSend: () => sendCount++, budgetMs: 10_000, attemptMs: 5000 };
     expect(await run(script, [name()], [], options)).toBe(1);
-    expect(sent).toBeGreaterThan(0);
+    expect(sendCount).toBeGreaterThan(0);
     expect(listeners.size).toBe(0);
   });
 }

@@ -1,12 +1,14 @@
 import type { Operation } from "./events.ts";
-import type { History, NameHistory } from "./history.ts";
+import type { History, LockHistory } from "./history.ts";
 
 /** Checks a history for one kind of violation. Each event costs O(1) or O(log n). */
-export type Check = (history: History, measures: Measures, report: Report) => void;
+export type Check = (history: History, checkOptions: ResolvedCheckOptions, report: Report) => void;
 
-export function perName(check: (name: NameHistory, measures: Measures, report: Report) => void): Check {
-  return ({ names }, measures, report) => {
-    for (const name of names.values()) check(name, measures, report);
+export function perLock(
+  check: (lock: LockHistory, checkOptions: ResolvedCheckOptions, report: Report) => void,
+): Check {
+  return ({ names }, checkOptions, report) => {
+    for (const lock of names.values()) check(lock, checkOptions, report);
   };
 }
 
@@ -28,9 +30,9 @@ export interface Violation {
  *
  * @example report`${at}: ${{ op }} was granted ${{ name }} twice`;
  */
-export type Report = (texts: TemplateStringsArray, at: number, ...parts: readonly Part[]) => void;
+export type Report = (strings: TemplateStringsArray, at: number, ...parts: readonly MessagePart[]) => void;
 
-type Part =
+type MessagePart =
   | { readonly op: Operation }
   | { readonly ops: readonly Operation[] }
   /** Operations to record as involved without naming them in the message. */
@@ -41,20 +43,20 @@ type Part =
   | number
   | undefined;
 
-export function reporter(history: History, promise: string, violations: Violation[]): Report {
+export function createReporter(history: History, checkName: string, violations: Violation[]): Report {
   const ops = new Set<Operation>();
-  const describePart = (part: Part): string => {
+  const describePart = (part: MessagePart): string => {
     if (typeof part !== "object") return String(part);
-    if ("name" in part) return nameWords(part.name);
-    if ("at" in part) return timeWords(part.at);
-    const some = "op" in part ? [part.op] : "ops" in part ? part.ops : part.besides;
-    for (const op of some) ops.add(op);
-    return "besides" in part ? "" : opsWords(history, some);
+    if ("name" in part) return formatName(part.name);
+    if ("at" in part) return formatTime(part.at);
+    const involvedOps = "op" in part ? [part.op] : "ops" in part ? part.ops : part.besides;
+    for (const op of involvedOps) ops.add(op);
+    return "besides" in part ? "" : formatOps(history, involvedOps);
   };
-  return ([, first = "", ...texts], at, ...parts) => {
+  return ([, first = "", ...strings], at, ...parts) => {
     ops.clear();
-    const text = String.raw({ raw: [first.replace(": ", ""), ...texts] }, ...parts.map(describePart));
-    violations.push({ promise, at, ops: [...ops], text });
+    const text = String.raw({ raw: [first.replace(": ", ""), ...strings] }, ...parts.map(describePart));
+    violations.push({ promise: checkName, at, ops: [...ops], text });
   };
 }
 
@@ -112,27 +114,27 @@ export interface CheckOptions {
   readonly remembered?: number;
 }
 
-export type Measures = Omit<CheckOptions, "checks"> & { readonly toleranceMs: number };
+export type ResolvedCheckOptions = Omit<CheckOptions, "checks"> & { readonly toleranceMs: number };
 
 export const DEFAULT_TOLERANCE_MS = 5;
 
-const MAX_NAMED = 3;
+const MAX_LISTED_OPS = 3;
 
 /** `op 9, op 10 and 4 more` */
-export function opsWords(history: History, ops: readonly Operation[]): string {
-  const named = ops.slice(0, MAX_NAMED).map((op) => {
+export function formatOps(history: History, ops: readonly Operation[]): string {
+  const labels = ops.slice(0, MAX_LISTED_OPS).map((op) => {
     const client = history.operations.get(op)?.client;
     return client === undefined ? `op ${op}` : `op ${op} (client ${client})`;
   });
-  if (ops.length > MAX_NAMED) named.push(`${ops.length - MAX_NAMED} more`);
-  const last = named.pop() ?? "nobody";
-  return named.length > 0 ? `${named.join(", ")} and ${last}` : last;
+  if (ops.length > MAX_LISTED_OPS) labels.push(`${ops.length - MAX_LISTED_OPS} more`);
+  const last = labels.pop() ?? "nobody";
+  return labels.length > 0 ? `${labels.join(", ")} and ${last}` : last;
 }
 
-export function timeWords(at: number): string {
+export function formatTime(at: number): string {
   return at === Number.POSITIVE_INFINITY ? "forever" : String(Math.round(at * 1000) / 1000);
 }
 
-export function nameWords(name: string): string {
+export function formatName(name: string): string {
   return JSON.stringify(name);
 }

@@ -27,14 +27,14 @@ export type HistoryEvent =
 /** Identifies one acquire call and the resulting lease, if any. */
 export type Operation = string;
 
-interface OfOperation<Type extends string = string> {
+interface OperationEvent<Type extends string = string> {
   readonly type: Type;
   readonly at: number;
   readonly op: Operation;
 }
 
 /** A client calls acquire. */
-export interface Invoked extends OfOperation<"invoked"> {
+export interface Invoked extends OperationEvent<"invoked"> {
   readonly client: string;
   /** The locks to acquire together. */
   readonly names: readonly string[];
@@ -61,10 +61,10 @@ export interface Invoked extends OfOperation<"invoked"> {
 }
 
 /** The client learned that it's queued. */
-export type Queued = OfOperation<"queued">;
+export type Queued = OperationEvent<"queued">;
 
 /** The client learned that it holds the locks. */
-export interface Granted extends OfOperation<"granted"> {
+export interface Granted extends OperationEvent<"granted"> {
   /** One fencing token per lock, in `names` order. Empty for locks without tokens. */
   readonly fences: readonly number[];
   /** The common token that a holder of multiple locks sends with every write. Default: each lock's own token. */
@@ -76,7 +76,7 @@ export interface Granted extends OfOperation<"granted"> {
 }
 
 /** The call ended without a lease. `failed` means it holds nothing; `unknown` means the client can't tell. */
-export interface Ended extends OfOperation<"failed" | "unknown"> {
+export interface Ended extends OperationEvent<"failed" | "unknown"> {
   /**
    * True if the server rejected the request, leaving the client nothing to undo. If the network duplicates the request,
    * the duplicate's effect may remain until it expires. Default: false.
@@ -87,12 +87,12 @@ export interface Ended extends OfOperation<"failed" | "unknown"> {
 }
 
 /** The holder requests an extension, measured from now, with a TTL other than the original `ttlMs`. */
-export interface Extending extends OfOperation<"extending"> {
+export interface Extending extends OperationEvent<"extending"> {
   readonly ttlMs: number;
 }
 
 /** The holder may now rely on the lease until `until`. */
-export interface Extended extends OfOperation<"extended"> {
+export interface Extended extends OperationEvent<"extended"> {
   readonly until: number;
 }
 
@@ -100,41 +100,41 @@ export interface Extended extends OfOperation<"extended"> {
  * The holder requests a new weight: a writer downgrades, or the only reader upgrades. Until the response, the holder
  * may rely on the smaller weight.
  */
-export interface Converting extends OfOperation<"converting"> {
+export interface Converting extends OperationEvent<"converting"> {
   readonly weight: number;
 }
 
 /** The holder learned that its lease now has the most recently requested weight. */
-export interface Converted extends OfOperation<"converted"> {
+export interface Converted extends OperationEvent<"converted"> {
   /** One fencing token per lock, in `names` order. Empty for locks without tokens. */
   readonly fences: readonly number[];
 }
 
 /** The holder learned that its weight is unchanged because the lock has other holders. */
-export type Refused = OfOperation<"refused">;
+export type Refused = OperationEvent<"refused">;
 
 /** A view of the lease (the original, a nested lease, or an adopted copy) reports that it's held. */
-export interface Observed extends OfOperation<"observed"> {
+export interface Observed extends OperationEvent<"observed"> {
   readonly weight: number;
   readonly until: number;
 }
 
 /** The holder transfers the lease and stops relying on it. The recipient may extend and release it. */
-export interface Handed extends OfOperation<"handed"> {
+export interface Handed extends OperationEvent<"handed"> {
   readonly to: string;
 }
 
 /** The holder learned that it can no longer rely on the lease. */
-export type Lost = OfOperation<"lost">;
+export type Lost = OperationEvent<"lost">;
 
 /** The holder starts releasing the lease and stops relying on it. */
-export interface Releasing extends OfOperation<"releasing"> {
+export interface Releasing extends OperationEvent<"releasing"> {
   /** How long all the holder's clocks have been stopped, as on a Worker without I/O. Default: 0. */
   readonly clockLagMs?: number;
 }
 
 /** The release returned a result. */
-export interface Released extends OfOperation<"released"> {
+export interface Released extends OperationEvent<"released"> {
   readonly outcome: "released" | "expired" | "lost" | "unknown";
 }
 
@@ -142,13 +142,13 @@ export interface Released extends OfOperation<"released"> {
  * The server processed a request to cancel an operation, for one or all of its locks. Only for recorders that see
  * requests on the server.
  */
-export interface Withdrawn extends OfOperation<"withdrawn"> {
+export interface Withdrawn extends OperationEvent<"withdrawn"> {
   readonly name: string;
   readonly attempt?: string;
 }
 
 /** The holder wrote to the protected resource. */
-export interface Effect extends OfOperation<"effect"> {
+export interface Effect extends OperationEvent<"effect"> {
   readonly name: string;
   /** The write's fencing token, if the resource checks it. */
   readonly fence?: number;

@@ -3,7 +3,17 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "./events.ts";
 import { formatHistory } from "./format-history.ts";
 import { Intervals } from "./intervals.ts";
-import { a1, b1, c1, end, fault, of, quiet, server, verdict } from "./test-support/event-builders.ts";
+import {
+  a1,
+  b1,
+  c1,
+  end,
+  eventsFor,
+  fault,
+  findViolations,
+  quiet,
+  serverState,
+} from "./test-support/event-builders.ts";
 
 const moment = fc.integer({ min: 0, max: 30 });
 const span = fc.tuple(moment, moment).map(([a, b]) => ({ at: Math.min(a, b), until: Math.max(a, b) }));
@@ -14,9 +24,9 @@ it("Intervals queries return the same results as a linear search", () => {
       const intervals = new Intervals(all);
       const moments = Array.from({ length: to - from + 1 }, (_, i) => from + i);
       const within = (one: number) => all.some(({ at, until }) => at <= one && one <= until);
-      expect(intervals.firstIn(from, to)).toBe(moments.find(within));
+      expect(intervals.firstTimeBetween(from, to)).toBe(moments.find(within));
       expect(intervals.overlap(from, to)).toBe(moments.some(within));
-      expect(intervals.beginIn(from, to)).toBe(all.some(({ at }) => from <= at && at <= to));
+      expect(intervals.startsBetween(from, to)).toBe(all.some(({ at }) => from <= at && at <= to));
     }),
     { numRuns: 1000 },
   );
@@ -24,18 +34,18 @@ it("Intervals queries return the same results as a linear search", () => {
 
 describe("formatHistory", () => {
   const history = [
-    a1.asks(0),
-    of("b12").asks(1, { weight: 2, capacity: 3, waits: false, fair: false }),
-    server(2, [a1.holds(102, 7)]),
+    a1.invokes(0),
+    eventsFor("b12").invokes(1, { weight: 2, capacity: 3, waits: false, fair: false }),
+    serverState(2, [a1.holds(102, 7)]),
     a1.granted(3.25, 99.5, 7),
-    server(4, [a1.holds(102, 7)], ["c1"]),
-    of("b12").failed(4),
+    serverState(4, [a1.holds(102, 7)], ["c1"]),
+    eventsFor("b12").failed(4),
     c1.queued(5),
     fault(10, "client", { client: "a", until: 60, what: "freeze" }),
     a1.extended(61, 99),
     a1.writes(62, 7),
     a1.lost(99),
-    server(103, [a1.holds(102, 7)]),
+    serverState(103, [a1.holds(102, 7)]),
     a1.releasing(104),
     a1.released(105, "expired"),
     quiet(110),
@@ -92,17 +102,19 @@ describe("formatHistory", () => {
 
 describe("the `well-formed` history check", () => {
   it.each<[string, HistoryEvent[]]>([
-    ['"quiet" at 5 comes after 10', [a1.asks(10), quiet(5)]],
-    ['"quiet" at NaN comes after 10', [a1.asks(10), quiet(Number.NaN)]],
+    ['"quiet" at 5 comes after 10', [a1.invokes(10), quiet(5)]],
+    ['"quiet" at NaN comes after 10', [a1.invokes(10), quiet(Number.NaN)]],
     ['op a1 has the event "lost" but was not invoked first', [a1.lost(10)]],
-    ['op a1 has the event "lost" but was not invoked first', [a1.lost(10), a1.asks(10)]],
-    ["op a1 was invoked twice", [a1.asks(10), a1.asks(10)]],
-    ["op a1 has 2 fencing tokens for 1 locks", [a1.asks(10), a1.granted(10, 20, 1, 2)]],
+    ['op a1 has the event "lost" but was not invoked first', [a1.lost(10), a1.invokes(10)]],
+    ["op a1 was invoked twice", [a1.invokes(10), a1.invokes(10)]],
+    ["op a1 has 2 fencing tokens for 1 locks", [a1.invokes(10), a1.granted(10, 20, 1, 2)]],
   ])("reports an invalid history: %s", (text, events) => {
-    expect(verdict("well-formed", events)).toEqual([`invalid history: ${text}`]);
+    expect(findViolations("well-formed", events)).toEqual([`invalid history: ${text}`]);
   });
 
   it("accepts several events with the same timestamp", () => {
-    expect(verdict("well-formed", [a1.asks(10), a1.granted(10, 20, 1), b1.asks(10), quiet(10)])).toEqual([]);
+    expect(
+      findViolations("well-formed", [a1.invokes(10), a1.granted(10, 20, 1), b1.invokes(10), quiet(10)]),
+    ).toEqual([]);
   });
 });

@@ -9,13 +9,19 @@ import type {
   Withdrawn,
 } from "./events.ts";
 import { countWhile, FaultIndex } from "./intervals.ts";
-import { bounded, createRecord, findFence, type Noted, type OperationRecord } from "./operation-record.ts";
-import { readServed, type Served } from "./server-holds.ts";
+import {
+  clampWeight,
+  createRecord,
+  findFence,
+  type Indexed,
+  type OperationRecord,
+} from "./operation-record.ts";
+import { readServerHolds, type ServerHolds } from "./server-holds.ts";
 
 export interface History {
   readonly events: readonly HistoryEvent[];
   readonly operations: ReadonlyMap<Operation, OperationRecord>;
-  readonly names: ReadonlyMap<string, NameHistory>;
+  readonly names: ReadonlyMap<string, LockHistory>;
   readonly faults: FaultIndex;
   /** When the last fault ended, if recorded. */
   readonly quietAt: number | undefined;
@@ -29,7 +35,7 @@ export interface History {
  */
 export function readHistory(events: readonly HistoryEvent[], toleranceMs: number): History {
   const operations = new Map<Operation, OperationRecord>();
-  const names = new Map<string, NameHistory>();
+  const names = new Map<string, LockHistory>();
   const history: History = {
     events,
     operations,
@@ -39,19 +45,19 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
     end: events.findLast((event) => event.type === "end"),
     lastAt: events.at(-1)?.at ?? 0,
   };
-  const findName = (name: string): NameHistory => {
-    const found = names.get(name) ?? new NameHistory(history, name);
-    names.set(name, found);
-    return found;
+  const getLockHistory = (name: string): LockHistory => {
+    const lock = names.get(name) ?? new LockHistory(history, name);
+    names.set(name, lock);
+    return lock;
   };
 
   for (const [index, event] of events.entries()) {
     switch (event.type) {
       case "server":
-        findName(event.name).states.push(event);
+        getLockHistory(event.name).states.push(event);
         continue;
       case "withdrawn": {
-        const { states, withdrawn } = findName(event.name);
+        const { states, withdrawn } = getLockHistory(event.name);
         withdrawn.push({ ...event, state: states.length - 1 });
         continue;
       }
@@ -63,24 +69,24 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
         if (operations.has(event.op)) continue;
         const record = createRecord({ ...event, index });
         operations.set(event.op, record);
-        for (const name of record.names) findName(name).asked.push(record);
+        for (const name of record.names) getLockHistory(name).asked.push(record);
         continue;
       }
     }
     const record = operations.get(event.op);
     if (!record) continue;
     if (event.type === "granted" && !record.granted)
-      for (const name of record.names) findName(name).granted.push(record);
-    note(record, { ...event, index }, toleranceMs);
+      for (const name of record.names) getLockHistory(name).granted.push(record);
+    recordEvent(record, { ...event, index }, toleranceMs);
   }
   return history;
 }
 
-type OfOperation = Exclude<Extract<HistoryEvent, { op: Operation }>, { type: "invoked" | "withdrawn" }>;
+type RecordableEvent = Exclude<Extract<HistoryEvent, { op: Operation }>, { type: "invoked" | "withdrawn" }>;
 
 /** For one-time events, keeps only the first; a check reports duplicates. */
-function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: number): void {
-  const { reliance, conversions } = record;
+function recordEvent(record: OperationRecord, event: Indexed<RecordableEvent>, toleranceMs: number): void {
+  const { trustedPeriod, conversions } = record;
   switch (event.type) {
     case "queued":
       record.queued ??= event;
@@ -88,7 +94,7 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
     case "granted":
       if (record.granted) break;
       record.granted = event;
-      record.reliance = { from: event.at, to: Math.max(event.until, event.at), end: "until" };
+      record.trustedPeriod = { from: event.at, to: Math.max(event.until, event.at), end: "until" };
       break;
     case "failed":
     case "unknown":
@@ -99,7 +105,7 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
       record.extending.push(event);
       break;
     case "converting":
-      conversions.push({ asked: event, weight: bounded(event.weight) });
+      conversions.push({ asked: event, weight: clampWeight(event.weight) });
       break;
     case "converted":
     case "refused": {
@@ -110,25 +116,26 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
       break;
     }
     case "extended":
-      if (!reliance) break;
+      if (!trustedPeriod) break;
       // A lease that has ended can't be extended. The holder must detect the loss.
-      if (reliance.end !== "until" || event.at >= reliance.to + toleranceMs) record.revived ??= event;
-      else reliance.to = Math.max(event.until, event.at);
+      if (trustedPeriod.end !== "until" || event.at >= trustedPeriod.to + toleranceMs)
+        record.lateExtension ??= event;
+      else trustedPeriod.to = Math.max(event.until, event.at);
       break;
     case "observed":
       record.observed.push(event);
       break;
     case "handed":
       record.handed ??= event;
-      endReliance(record, event);
+      endTrustedPeriod(record, event);
       break;
     case "lost":
       record.lost ??= event;
-      endReliance(record, event);
+      endTrustedPeriod(record, event);
       break;
     case "releasing":
       record.releasing ??= event;
-      endReliance(record, event);
+      endTrustedPeriod(record, event);
       break;
     case "released":
       record.released ??= event;
@@ -136,10 +143,10 @@ function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: n
   }
 }
 
-function endReliance({ reliance }: OperationRecord, { type, at }: Handed | Lost | Releasing): void {
-  if (reliance?.end !== "until" || at > reliance.to) return;
-  reliance.to = at;
-  reliance.end = type;
+function endTrustedPeriod({ trustedPeriod }: OperationRecord, { type, at }: Handed | Lost | Releasing): void {
+  if (trustedPeriod?.end !== "until" || at > trustedPeriod.to) return;
+  trustedPeriod.to = at;
+  trustedPeriod.end = type;
 }
 
 /**
@@ -147,20 +154,24 @@ function endReliance({ reliance }: OperationRecord, { type, at }: Handed | Lost 
  * exempt when the server loses it or the server's clock jumps. If that happens while the grant is in flight, the whole
  * lease is exempt.
  */
-export function exemptFrom(name: NameHistory, record: OperationRecord): number {
-  const { reliance } = record;
-  const lostAt = reliance && name.history.faults.exclusion.firstIn(grantedAt(name, record), reliance.to);
+export function exemptFrom(lock: LockHistory, record: OperationRecord): number {
+  const { trustedPeriod } = record;
+  const lostAt =
+    trustedPeriod &&
+    lock.history.faults.exclusion.firstTimeBetween(grantedAt(lock, record), trustedPeriod.to);
   return lostAt ?? Number.POSITIVE_INFINITY;
 }
 
 /** When the server granted the lock, or the earliest time at which it may have. */
-function grantedAt(name: NameHistory, record: OperationRecord): number {
-  const fence = findFence(record, name.name);
-  const serve = name.served.of(record.op).find((one) => fence === undefined || one.fence === fence);
-  return serve?.from ?? record.invoked.at;
+function grantedAt(lock: LockHistory, record: OperationRecord): number {
+  const fence = findFence(record, lock.name);
+  const hold = lock.serverHolds
+    .of(record.op)
+    .find((candidate) => fence === undefined || candidate.fence === fence);
+  return hold?.from ?? record.invoked.at;
 }
 
-export class NameHistory {
+export class LockHistory {
   readonly history: History;
   readonly name: string;
   /** Operations that requested the lock, in call order. */
@@ -171,20 +182,20 @@ export class NameHistory {
   readonly states: ServerState[] = [];
   /** Operations canceled on the server, each with the index of the latest preceding state in `states`. */
   readonly withdrawn: (Withdrawn & { readonly state: number })[] = [];
-  #served: Served | undefined;
+  #serverHolds: ServerHolds | undefined;
 
   constructor(history: History, name: string) {
     this.history = history;
     this.name = name;
   }
 
-  stateAt(moment: number): ServerState | undefined {
+  stateAt(timestamp: number): ServerState | undefined {
     const { states } = this;
-    return states[countWhile(states.length, (i) => (states[i] as ServerState).at <= moment) - 1];
+    return states[countWhile(states.length, (i) => (states[i] as ServerState).at <= timestamp) - 1];
   }
 
-  get served(): Served {
-    this.#served ??= readServed(this.states);
-    return this.#served;
+  get serverHolds(): ServerHolds {
+    this.#serverHolds ??= readServerHolds(this.states);
+    return this.#serverHolds;
   }
 }

@@ -7,51 +7,51 @@ interface Interval {
 
 /** A set of closed time intervals that may overlap. Each query costs O(log n). */
 export class Intervals {
-  readonly #from: number[];
+  readonly #starts: number[];
   /** The running maximum of the interval ends. */
-  readonly #latestEnd: number[] = [];
+  readonly #maxEnds: number[] = [];
 
   constructor(intervals: readonly Interval[]) {
     const sorted = [...intervals].sort((a, b) => a.at - b.at);
-    this.#from = sorted.map(({ at }) => at);
+    this.#starts = sorted.map(({ at }) => at);
     let latest = Number.NEGATIVE_INFINITY;
     for (const { until } of sorted) {
       latest = Math.max(latest, until);
-      this.#latestEnd.push(latest);
+      this.#maxEnds.push(latest);
     }
   }
 
-  firstIn(from: number, to: number): number | undefined {
-    if (this.endOf(from) >= from) return from;
-    const next = this.#from[this.#begunBy(from)];
+  firstTimeBetween(from: number, to: number): number | undefined {
+    if (this.latestEndAt(from) >= from) return from;
+    const next = this.#starts[this.#countStartedBy(from)];
     return next !== undefined && next <= to ? next : undefined;
   }
 
   overlap(from: number, to: number): boolean {
-    return this.firstIn(from, to) !== undefined;
+    return this.firstTimeBetween(from, to) !== undefined;
   }
 
-  beginIn(from: number, to: number): boolean {
-    const next = this.#from[countWhile(this.#from.length, (i) => (this.#from[i] as number) < from)];
+  startsBetween(from: number, to: number): boolean {
+    const next = this.#starts[countWhile(this.#starts.length, (i) => (this.#starts[i] as number) < from)];
     return next !== undefined && next <= to;
   }
 
-  /** The latest end among intervals that started by `moment`, or NaN if none did. */
-  endOf(moment: number): number {
-    return this.#latestEnd[this.#begunBy(moment) - 1] ?? Number.NaN;
+  /** The latest end among intervals that started by `timestamp`, or NaN if none did. */
+  latestEndAt(timestamp: number): number {
+    return this.#maxEnds[this.#countStartedBy(timestamp) - 1] ?? Number.NaN;
   }
 
-  #begunBy(moment: number): number {
-    return countWhile(this.#from.length, (i) => (this.#from[i] as number) <= moment);
+  #countStartedBy(timestamp: number): number {
+    return countWhile(this.#starts.length, (i) => (this.#starts[i] as number) <= timestamp);
   }
 }
 
-/** Binary search for the first index where `holds` is false. All true values must come first. */
-export function countWhile(length: number, holds: (index: number) => boolean): number {
+/** Binary search for the first index where `predicate` is false. All true values must come first. */
+export function countWhile(length: number, predicate: (index: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (holds(middle)) low = middle + 1;
+    if (predicate(middle)) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -62,7 +62,7 @@ interface Caller {
   readonly names: readonly string[];
 }
 
-type OfClient = (client: string) => Intervals;
+type IntervalsByClient = (client: string) => Intervals;
 
 export class FaultIndex {
   /** When the server lost leases or its clock jumped. */
@@ -70,40 +70,40 @@ export class FaultIndex {
   /** When the server lost queue entries. Includes the `exclusion` faults. */
   readonly order: Intervals;
   /** When a client was dead or frozen. */
-  readonly down: OfClient;
+  readonly down: IntervalsByClient;
   /** When the monotonic clock of a client was stopped. */
-  readonly clockStopped: OfClient;
+  readonly clockStopped: IntervalsByClient;
   /** When a client may have missed published messages. */
-  readonly deaf: OfClient;
+  readonly missingMessages: IntervalsByClient;
   /** When a fault affected the server or this client. Excludes faults that only made the client miss messages. */
-  readonly touching: OfClient;
+  readonly affecting: IntervalsByClient;
   /** When a response to the client may have been delayed. */
-  readonly late: OfClient;
+  readonly delayedResponses: IntervalsByClient;
   readonly all: readonly Fault[];
   /** Faults whose effects linger for the default `aftermathMs`. */
-  readonly #feltAsUsual: OfClient;
-  readonly #feltForItself: OfClient;
+  readonly #withDefaultAftermath: IntervalsByClient;
+  readonly #withOwnAftermath: IntervalsByClient;
 
   constructor(faults: readonly Fault[]) {
     this.all = faults;
-    this.late = byClient(
+    this.delayedResponses = byClient(
       faults.flatMap((fault) => {
         const { at, until = at, delaysMs, breaks } = fault;
         if (delaysMs !== undefined) return [{ ...fault, until: until + delaysMs }];
         return breaks === "client" ? [fault] : [];
       }),
     );
-    this.exclusion = intervals(faults.filter(({ breaks }) => breaks === "exclusion"));
-    this.order = intervals(faults.filter(({ breaks }) => breaks === "exclusion" || breaks === "order"));
-    const ofClients = faults.filter(({ client }) => client !== undefined);
-    this.down = byClient(ofClients.filter(({ breaks }) => breaks === "client"));
-    this.clockStopped = byClient(ofClients.filter(({ clockStopped }) => clockStopped));
-    this.deaf = byClient(ofClients.filter(({ breaks }) => breaks === "listening"));
-    const touching = faults.filter(({ breaks, client }) => client === undefined || breaks !== "listening");
-    this.touching = byClient(touching);
-    this.#feltAsUsual = byClient(touching.filter(({ feltMs }) => feltMs === undefined));
-    this.#feltForItself = byClient(
-      touching.flatMap((fault) => {
+    this.exclusion = toIntervals(faults.filter(({ breaks }) => breaks === "exclusion"));
+    this.order = toIntervals(faults.filter(({ breaks }) => breaks === "exclusion" || breaks === "order"));
+    const clientFaults = faults.filter(({ client }) => client !== undefined);
+    this.down = byClient(clientFaults.filter(({ breaks }) => breaks === "client"));
+    this.clockStopped = byClient(clientFaults.filter(({ clockStopped }) => clockStopped));
+    this.missingMessages = byClient(clientFaults.filter(({ breaks }) => breaks === "listening"));
+    const affecting = faults.filter(({ breaks, client }) => client === undefined || breaks !== "listening");
+    this.affecting = byClient(affecting);
+    this.#withDefaultAftermath = byClient(affecting.filter(({ feltMs }) => feltMs === undefined));
+    this.#withOwnAftermath = byClient(
+      affecting.flatMap((fault) => {
         const { at, until = at, feltMs } = fault;
         return feltMs === undefined ? [] : [{ ...fault, until: until + feltMs }];
       }),
@@ -111,10 +111,10 @@ export class FaultIndex {
   }
 
   /** Whether a client or server fault may have affected this client between `from` and `to`. */
-  felt(client: string, from: number, to: number, aftermathMs: number): boolean {
+  wasAffected(client: string, from: number, to: number, aftermathMs: number): boolean {
     return (
-      this.#feltAsUsual(client).overlap(from - aftermathMs, to) ||
-      this.#feltForItself(client).overlap(from, to)
+      this.#withDefaultAftermath(client).overlap(from - aftermathMs, to) ||
+      this.#withOwnAftermath(client).overlap(from, to)
     );
   }
 
@@ -130,29 +130,31 @@ export class FaultIndex {
   }
 
   /** The start of the first `lengthMs` period after `from` without client or server faults. */
-  calmFrom(client: string, from: number, lengthMs: number): number {
-    const faults = this.touching(client);
-    let calm = from;
+  faultFreeFrom(client: string, from: number, lengthMs: number): number {
+    const faults = this.affecting(client);
+    let faultFreeAt = from;
     for (;;) {
-      const at = faults.firstIn(calm, calm + lengthMs);
-      if (at === undefined || at === Number.POSITIVE_INFINITY) return calm;
+      const at = faults.firstTimeBetween(faultFreeAt, faultFreeAt + lengthMs);
+      if (at === undefined || at === Number.POSITIVE_INFINITY) return faultFreeAt;
       // Intervals include their end, so continue just past it.
-      calm = faults.endOf(at) + 1e-6;
+      faultFreeAt = faults.latestEndAt(at) + 1e-6;
     }
   }
 }
 
-function intervals(faults: readonly Fault[]): Intervals {
+function toIntervals(faults: readonly Fault[]): Intervals {
   return new Intervals(faults.map(({ at, until = at }) => ({ at, until })));
 }
 
-function byClient(faults: readonly Fault[]): OfClient {
-  const found = new Map<string, Intervals>();
+function byClient(faults: readonly Fault[]): IntervalsByClient {
+  const cache = new Map<string, Intervals>();
   return (client) => {
-    const known = found.get(client);
-    if (known) return known;
-    const own = intervals(faults.filter((fault) => fault.client === undefined || fault.client === client));
-    found.set(client, own);
-    return own;
+    const cached = cache.get(client);
+    if (cached) return cached;
+    const clientIntervals = toIntervals(
+      faults.filter((fault) => fault.client === undefined || fault.client === client),
+    );
+    cache.set(client, clientIntervals);
+    return clientIntervals;
   };
 }

@@ -17,45 +17,45 @@ import type {
 type Request = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
 
 /** An event with its history index, since events can share a timestamp. */
-export type Noted<Event = { readonly at: number }> = Event & { readonly index: number };
+export type Indexed<Event = { readonly at: number }> = Event & { readonly index: number };
 
 /** A holder's request to change its weight, and the response, if any. */
 export interface Conversion {
-  readonly asked: Noted<Converting>;
+  readonly asked: Indexed<Converting>;
   readonly weight: number;
-  converted?: Noted<Converted>;
-  refused?: Noted<Refused>;
+  converted?: Indexed<Converted>;
+  refused?: Indexed<Refused>;
 }
 
 /** What an operation's client did and learned. Keeps the first event of each kind. */
 export interface OperationRecord extends Required<Request> {
-  readonly invoked: Noted<Invoked>;
+  readonly invoked: Indexed<Invoked>;
   readonly exclusive: boolean;
-  queued?: Noted;
-  granted?: Noted<Granted>;
-  ended?: Noted<Ended>;
-  handed?: Noted<Handed>;
-  lost?: Noted;
-  releasing?: Noted<Releasing>;
-  released?: Noted<Released>;
+  queued?: Indexed;
+  granted?: Indexed<Granted>;
+  ended?: Indexed<Ended>;
+  handed?: Indexed<Handed>;
+  lost?: Indexed;
+  releasing?: Indexed<Releasing>;
+  released?: Indexed<Released>;
   readonly extending: Extending[];
   readonly conversions: Conversion[];
   readonly observed: Observed[];
   /** The first extension after the lease had ended. */
-  revived?: Extended;
-  reliance?: Reliance;
+  lateExtension?: Extended;
+  trustedPeriod?: TrustedPeriod;
 }
 
 /** Represents unlimited capacity. It must be finite because weights are added and subtracted. */
 const UNBOUNDED = 2 ** 45;
 
-export function bounded(weight: number): number {
+export function clampWeight(weight: number): number {
   return Math.min(weight, UNBOUNDED);
 }
 
-export function createRecord(invoked: Noted<Invoked>): OperationRecord {
+export function createRecord(invoked: Indexed<Invoked>): OperationRecord {
   const { op, client, names, fair = true, waits = true } = invoked;
-  const [capacity, weight] = [bounded(invoked.capacity), bounded(invoked.weight)];
+  const [capacity, weight] = [clampWeight(invoked.capacity), clampWeight(invoked.weight)];
   const exclusive = weight >= capacity;
   const request = { op, client, names, capacity, weight, fair, waits };
   return { ...request, invoked, exclusive, extending: [], conversions: [], observed: [] };
@@ -65,30 +65,34 @@ export function findFence(record: OperationRecord, name: string): number | undef
   return fenceIn(record, name, record.granted);
 }
 
-function fenceIn({ names }: OperationRecord, name: string, told?: Granted | Converted): number | undefined {
-  return told?.fences[names.length === 1 ? 0 : names.indexOf(name)];
+function fenceIn(
+  { names }: OperationRecord,
+  name: string,
+  grantEvent?: Granted | Converted,
+): number | undefined {
+  return grantEvent?.fences[names.length === 1 ? 0 : names.indexOf(name)];
 }
 
-export interface Token extends Noted {
+export interface FencingToken extends Indexed {
   readonly op: Operation;
   readonly fence: number;
   /** The index of the earliest request that could have produced this token. */
-  readonly askedIndex: number;
+  readonly requestIndex: number;
   readonly weight: number;
 }
 
-export function listFences(record: OperationRecord, name: string): Token[] {
+export function listFences(record: OperationRecord, name: string): FencingToken[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
   // A conversion that got no response may still have run. A later conversion to the same weight then receives the token
   // that the first one produced, so remember the first request for each weight.
-  const firstAsked = new Map<number, number>();
-  return [grant, ...record.conversions].flatMap(({ asked, converted: told, weight }) => {
-    const askedIndex = firstAsked.get(weight) ?? asked.index;
-    if (told) firstAsked.clear();
-    else firstAsked.set(weight, askedIndex);
-    const fence = fenceIn(record, name, told);
-    if (!told || fence === undefined) return [];
-    return [{ op: record.op, fence, at: told.at, index: told.index, askedIndex, weight }];
+  const firstRequestByWeight = new Map<number, number>();
+  return [grant, ...record.conversions].flatMap(({ asked, converted: grantEvent, weight }) => {
+    const requestIndex = firstRequestByWeight.get(weight) ?? asked.index;
+    if (grantEvent) firstRequestByWeight.clear();
+    else firstRequestByWeight.set(weight, requestIndex);
+    const fence = fenceIn(record, name, grantEvent);
+    if (!grantEvent || fence === undefined) return [];
+    return [{ op: record.op, fence, at: grantEvent.at, index: grantEvent.index, requestIndex, weight }];
   });
 }
 
@@ -96,7 +100,7 @@ export function listFences(record: OperationRecord, name: string): Token[] {
  * The period when a holder could rely on its lease: from learning of the grant until it released the lease, transferred
  * it, detected its loss, or reached its expiration.
  */
-interface Reliance {
+interface TrustedPeriod {
   readonly from: number;
   to: number;
   end: "until" | "handed" | "lost" | "releasing";

@@ -1,8 +1,8 @@
 import type { Operation, ServerHolder, ServerState, ServerWaiter } from "./events.ts";
-import { bounded } from "./operation-record.ts";
+import { clampWeight } from "./operation-record.ts";
 
 /** A period when the server held a lock for an operation, with the same fencing token and weight. */
-export interface Serve {
+export interface ServerHold {
   readonly op: Operation;
   readonly attempt: string | undefined;
   readonly fence: number | undefined;
@@ -11,130 +11,135 @@ export interface Serve {
    * The period that this one continues. Set when the same attempt kept the lock but its fencing token or weight
    * changed.
    */
-  readonly continues: Serve | undefined;
+  readonly previousHold: ServerHold | undefined;
   readonly from: number;
   readonly firstUntil: number;
   /** When it expired or was removed. */
   to: number;
   /** When the lease was removed, if before it expired. */
-  takenAt: number | undefined;
+  removedAt: number | undefined;
   readonly fromQueue: boolean;
   /** The first and last states that contain this lease. */
-  readonly begunIn: ServerState;
-  seenIn: ServerState;
+  readonly firstState: ServerState;
+  lastState: ServerState;
 }
 
-export interface Served {
+export interface ServerHolds {
   /** Ordered by start time. */
-  readonly all: readonly Serve[];
-  of(op: Operation): readonly Serve[];
+  readonly all: readonly ServerHold[];
+  of(op: Operation): readonly ServerHold[];
   /** How many of the periods in `all` ended between these times. */
-  endedIn(from: number, until: number): number;
+  countEndedBetween(from: number, until: number): number;
 }
 
-const NEVER: readonly Serve[] = [];
+const NO_HOLDS: readonly ServerHold[] = [];
 
-export function readServed(states: readonly ServerState[]): Served {
-  const all: Serve[] = [];
-  const byOperation = new Map<Operation, Serve[]>();
-  let before: readonly Serve[] = [];
+export function readServerHolds(states: readonly ServerState[]): ServerHolds {
+  const all: ServerHold[] = [];
+  const byOperation = new Map<Operation, ServerHold[]>();
+  let previous: readonly ServerHold[] = [];
   let queue: ServerState["queue"] = [];
 
   for (const state of states) {
     const { at, holders } = state;
-    const now: Serve[] = [];
-    let place = 0;
+    const current: ServerHold[] = [];
+    let position = 0;
     for (const holder of holders) {
-      place = findPlace(holder, before, place);
-      let serve = before[place];
-      if (!serve || (at > serve.to && holder.until > at)) serve = begin(holder, state);
+      position = findPosition(holder, previous, position);
+      let hold = previous[position];
+      if (!hold || (at > hold.to && holder.until > at)) hold = startHold(holder, state);
       // Update the end time only if the period hasn't ended yet, because the server still lists an expired holder until
       // the next request. If a forward clock jump moved the expiration into the past, end the period now.
-      else if (at <= serve.to) serve.to = Math.max(holder.until, at);
-      serve.seenIn = state;
-      now.push(serve);
-      place++;
+      else if (at <= hold.to) hold.to = Math.max(holder.until, at);
+      hold.lastState = state;
+      current.push(hold);
+      position++;
     }
-    for (const serve of before) {
-      if (serve.seenIn === state || serve.to <= at) continue;
-      serve.to = at;
-      serve.takenAt = at;
+    for (const hold of previous) {
+      if (hold.lastState === state || hold.to <= at) continue;
+      hold.to = at;
+      hold.removedAt = at;
     }
-    before = now;
+    previous = current;
     queue = state.queue;
   }
   return {
     all,
-    of: (op) => byOperation.get(op) ?? NEVER,
-    endedIn: (from, until) => all.filter(({ to }) => to >= from && to <= until).length,
+    of: (op) => byOperation.get(op) ?? NO_HOLDS,
+    countEndedBetween: (from, until) => all.filter(({ to }) => to >= from && to <= until).length,
   };
 
-  function begin(holder: ServerHolder, state: ServerState): Serve {
+  function startHold(holder: ServerHolder, state: ServerState): ServerHold {
     const { op, attempt, fence, until } = holder;
-    const weight = bounded(holder.weight);
-    const own = before.find((one) => one.op === op && one.attempt === attempt && one.to > state.at);
+    const weight = clampWeight(holder.weight);
+    const previousHold = previous.find(
+      (candidate) => candidate.op === op && candidate.attempt === attempt && candidate.to > state.at,
+    );
     const fromQueue = queue.some((waiter) => waiter.op === op && waiter.attempt === attempt);
-    const serve: Serve = {
+    const hold: ServerHold = {
       op,
       attempt,
       fence,
       weight,
-      continues: own,
+      previousHold: previousHold,
       from: state.at,
       firstUntil: until,
       to: until,
-      takenAt: undefined,
+      removedAt: undefined,
       fromQueue,
-      begunIn: state,
-      seenIn: state,
+      firstState: state,
+      lastState: state,
     };
-    all.push(serve);
-    const others = byOperation.get(op);
-    if (others) others.push(serve);
-    else byOperation.set(op, [serve]);
-    return serve;
+    all.push(hold);
+    const operationHolds = byOperation.get(op);
+    if (operationHolds) operationHolds.push(hold);
+    else byOperation.set(op, [hold]);
+    return hold;
   }
 }
 
 /**
- * Returns the holder's index in `before`, or `before.length` if it's new. The order rarely changes, so the search
+ * Returns the holder's index in `previous`, or `previous.length` if it's new. The order rarely changes, so the search
  * starts at `guess`.
  */
-function findPlace(
+function findPosition(
   { op, attempt, fence, weight }: ServerHolder,
-  before: readonly Serve[],
+  previous: readonly ServerHold[],
   guess: number,
 ): number {
-  for (let i = 0; i < before.length; i++) {
-    const place = (guess + i) % before.length;
-    const serve = before[place] as Serve;
-    const same = serve.op === op && serve.attempt === attempt && serve.fence === fence;
-    if (same && serve.weight === bounded(weight)) return place;
+  for (let i = 0; i < previous.length; i++) {
+    const position = (guess + i) % previous.length;
+    const hold = previous[position] as ServerHold;
+    const isSameAttempt = hold.op === op && hold.attempt === attempt && hold.fence === fence;
+    if (isSameAttempt && hold.weight === clampWeight(weight)) return position;
   }
-  return before.length;
+  return previous.length;
 }
 
 /** When enough leases will have expired for `weight` to fit. */
-export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerState, weight: number): number {
-  let room = bounded(capacity) - weight;
-  if (room < 0) return Number.POSITIVE_INFINITY;
-  const lastFirst = holders.filter(({ until }) => until > at).sort((a, b) => b.until - a.until);
-  const inTheWay = lastFirst.find((holder) => {
-    room -= bounded(holder.weight);
-    return room < 0;
+export function availableAt(
+  { at, holders, capacity, closedUntil = at }: ServerState,
+  weight: number,
+): number {
+  let spareCapacity = clampWeight(capacity) - weight;
+  if (spareCapacity < 0) return Number.POSITIVE_INFINITY;
+  const latestExpiryFirst = holders.filter(({ until }) => until > at).sort((a, b) => b.until - a.until);
+  const blocker = latestExpiryFirst.find((holder) => {
+    spareCapacity -= clampWeight(holder.weight);
+    return spareCapacity < 0;
   });
-  return Math.max(at, closedUntil, inTheWay?.until ?? at);
+  return Math.max(at, closedUntil, blocker?.until ?? at);
 }
 
 export interface QueueChange {
-  /** Waiters that left the queue or moved further back in it. Those that moved back also appear in `come`. */
+  /** Waiters that left the queue or moved further back in it. Those that moved back also appear in `joined`. */
   readonly left: readonly ServerWaiter[];
-  readonly come: readonly ServerWaiter[];
-  /** How many of `come` are ahead of a waiter that stayed. */
+  readonly joined: readonly ServerWaiter[];
+  /** How many of `joined` are ahead of a waiter that stayed. */
   readonly ahead: number;
 }
 
-export function encodeKey({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
+export function attemptKey({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
   return `${op} ${attempt}`;
 }
 
@@ -142,29 +147,33 @@ export function sameWaiter(a: ServerWaiter | undefined, b: ServerWaiter | undefi
   return a !== undefined && b !== undefined && a.op === b.op && a.attempt === b.attempt;
 }
 
-const NONE: readonly ServerWaiter[] = [];
+const NO_WAITERS: readonly ServerWaiter[] = [];
 
 /** Takes linear time if few waiters changed. */
-export function compareQueues(before: readonly ServerWaiter[], now: readonly ServerWaiter[]): QueueChange {
+export function compareQueues(
+  previous: readonly ServerWaiter[],
+  current: readonly ServerWaiter[],
+): QueueChange {
   let i = 0;
-  while (i < before.length && sameWaiter(before[i], now[i])) i++;
-  if (i === before.length && i === now.length) return { left: NONE, come: NONE, ahead: 0 };
+  while (i < previous.length && sameWaiter(previous[i], current[i])) i++;
+  if (i === previous.length && i === current.length)
+    return { left: NO_WAITERS, joined: NO_WAITERS, ahead: 0 };
 
   const left: ServerWaiter[] = [];
-  const come: ServerWaiter[] = [];
+  const joined: ServerWaiter[] = [];
   let ahead = 0;
-  for (let j = i; j < now.length; j++) {
-    const waiter = now[j] as ServerWaiter;
-    let found = i;
-    while (found < before.length && !sameWaiter(before[found], waiter)) found++;
-    if (found === before.length) {
-      come.push(waiter);
+  for (let j = i; j < current.length; j++) {
+    const waiter = current[j] as ServerWaiter;
+    let matchIndex = i;
+    while (matchIndex < previous.length && !sameWaiter(previous[matchIndex], waiter)) matchIndex++;
+    if (matchIndex === previous.length) {
+      joined.push(waiter);
       continue;
     }
-    for (; i < found; i++) left.push(before[i] as ServerWaiter);
-    ahead = come.length;
+    for (; i < matchIndex; i++) left.push(previous[i] as ServerWaiter);
+    ahead = joined.length;
     i++;
   }
-  for (; i < before.length; i++) left.push(before[i] as ServerWaiter);
-  return { left, come, ahead };
+  for (; i < previous.length; i++) left.push(previous[i] as ServerWaiter);
+  return { left, joined, ahead };
 }

@@ -3,9 +3,9 @@ import { freePort } from "./free-port.ts";
 import { exchange } from "./redis-process.ts";
 import { type RedisServer, startAll, startRedisServer, stopAll } from "./redis-server.ts";
 
-const SLOTS = 16_384;
+const SLOT_COUNT = 16_384;
 const READY_TIMEOUT_MS = 30_000;
-const ASK_AGAIN_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
 /** Options for {@link startRedisCluster}. */
 export interface RedisClusterOptions {
@@ -57,12 +57,12 @@ export async function startRedisCluster(options: RedisClusterOptions = {}): Prom
   );
   return {
     masters,
-    masterOf: (slot) => masters[Math.floor((slot * count) / SLOTS)] as RedisServer,
-    ...(await together(masters, join(masters, busPorts))),
+    masterOf: (slot) => masters[Math.floor((slot * count) / SLOT_COUNT)] as RedisServer,
+    ...(await awaitReadyOrStop(masters, formCluster(masters, busPorts))),
   };
 }
 
-async function together(servers: readonly RedisServer[], ready: Promise<void>) {
+async function awaitReadyOrStop(servers: readonly RedisServer[], ready: Promise<void>) {
   const stop = () => stopAll(servers);
   await ready.catch(async (error) => {
     await stop();
@@ -71,42 +71,42 @@ async function together(servers: readonly RedisServer[], ready: Promise<void>) {
   return { stop, [Symbol.asyncDispose]: stop };
 }
 
-async function join(servers: readonly RedisServer[], busPorts: readonly number[]): Promise<void> {
+async function formCluster(servers: readonly RedisServer[], busPorts: readonly number[]): Promise<void> {
   const [first, ...others] = servers as [RedisServer];
   for (const [i, server] of servers.entries()) {
-    const from = Math.ceil((i * SLOTS) / servers.length);
-    const to = Math.ceil(((i + 1) * SLOTS) / servers.length) - 1;
+    const firstSlot = Math.ceil((i * SLOT_COUNT) / servers.length);
+    const lastSlot = Math.ceil(((i + 1) * SLOT_COUNT) / servers.length) - 1;
     // Assign distinct epochs, because resolving a conflict takes seconds.
     const replies = await exchange(
       server.port,
-      `CLUSTER ADDSLOTSRANGE ${from} ${to}\r\nCLUSTER SET-CONFIG-EPOCH ${i + 1}\r\n`,
+      `CLUSTER ADDSLOTSRANGE ${firstSlot} ${lastSlot}\r\nCLUSTER SET-CONFIG-EPOCH ${i + 1}\r\n`,
     );
     if (!replies.startsWith("+OK\r\n+OK")) throw new Error(`the slots could not be assigned: ${replies}`);
   }
   for (const [i, { port }] of others.entries())
     await exchange(first.port, `CLUSTER MEET 127.0.0.1 ${port} ${busPorts[i + 1]}\r\n`);
 
-  const formed = async () =>
-    (await Promise.all(servers.map((server) => knowsAll(server, servers.length)))).every(Boolean);
-  await until(formed, "the servers did not form a cluster");
+  const isFormed = async () =>
+    (await Promise.all(servers.map((server) => seesWholeCluster(server, servers.length)))).every(Boolean);
+  await waitUntil(isFormed, "the servers did not form a cluster");
 }
 
-async function until(holds: () => Promise<boolean>, problem: string): Promise<void> {
+async function waitUntil(condition: () => Promise<boolean>, timeoutMessage: string): Promise<void> {
   const deadline = performance.now() + READY_TIMEOUT_MS;
-  while (!(await holds())) {
-    if (performance.now() > deadline) throw new Error(problem);
-    await sleep(ASK_AGAIN_MS);
+  while (!(await condition())) {
+    if (performance.now() > deadline) throw new Error(timeoutMessage);
+    await sleep(POLL_INTERVAL_MS);
   }
 }
 
-async function knowsAll({ port }: RedisServer, count: number): Promise<boolean> {
+async function seesWholeCluster({ port }: RedisServer, count: number): Promise<boolean> {
   const info = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
   // Wait until this node has identified an incoming link from every other node. Until it identifies a link's sender, it
   // drops the messages published over that link.
   if ((info.match(/^from\r$/gm) ?? []).length < count - 1) return false;
   return [
     "cluster_state:ok",
-    `cluster_slots_ok:${SLOTS}`,
+    `cluster_slots_ok:${SLOT_COUNT}`,
     `cluster_known_nodes:${count}`,
     `cluster_size:${count}`,
   ].every((line) => info.includes(`${line}\r\n`));
@@ -150,13 +150,16 @@ export async function startReplicatedRedis(options: ReplicatedRedisOptions = {})
   // By default, the primary waits 5 s for more replicas before it sends its data.
   const primary = await startRedisServer({ args: ["--repl-diskless-sync-delay", "0", ...args] });
   const replicaof = ["--replicaof", `127.0.0.1 ${primary.port}`];
-  const each = Array.from({ length: count }, () => ({ args: [...replicaof, ...args] }));
-  const replicas = await startAll(each).catch(async (error) => {
+  const replicaOptions = Array.from({ length: count }, () => ({ args: [...replicaof, ...args] }));
+  const replicas = await startAll(replicaOptions).catch(async (error) => {
     await primary.stop();
     throw error;
   });
-  const untilInStep = (wanted: number) =>
-    until(async () => (await inStep(primary)) >= wanted, `${wanted} replicas did not synchronize in time`);
+  const untilInStep = (minReplicas: number) =>
+    waitUntil(
+      async () => (await countSyncedReplicas(primary)) >= minReplicas,
+      `${minReplicas} replicas did not synchronize in time`,
+    );
 
   return {
     primary,
@@ -166,12 +169,12 @@ export async function startReplicatedRedis(options: ReplicatedRedisOptions = {})
       const reply = await exchange(port, "REPLICAOF NO ONE\r\n");
       if (!reply.startsWith("+OK")) throw new Error(`the replica was not promoted: ${reply}`);
     },
-    ...(await together([primary, ...replicas], untilInStep(count))),
+    ...(await awaitReadyOrStop([primary, ...replicas], untilInStep(count))),
   };
 }
 
 /** How many replicas have acknowledged all writes so far. */
-async function inStep({ port }: RedisServer): Promise<number> {
+async function countSyncedReplicas({ port }: RedisServer): Promise<number> {
   const [, count] = /:(\d+)/.exec(await exchange(port, "SET in-step 1 PX 1\r\nWAIT 8 50\r\n")) ?? [];
   return Number(count ?? 0);
 }

@@ -19,12 +19,12 @@ export interface RunningEngine {
   stop(): Promise<void>;
 }
 
-const embedded: TestEngine = {
+const embeddedEngine: TestEngine = {
   name: "embedded Valkey",
   start: async () => ({ stop: async () => {} }),
 };
 
-const redis: TestEngine = {
+const redisEngine: TestEngine = {
   name: "redis-server",
   start: async () => {
     const server = await startRedisServer();
@@ -40,7 +40,7 @@ let warned = false;
  * @throws Error if it's missing and `CI=true`.
  */
 export function realRedis(): TestEngine | null {
-  if (redisServerPath() !== null) return redis;
+  if (redisServerPath() !== null) return redisEngine;
   const message = "redis-server is not installed: tests that need a real redis-server";
   if (isCi()) throw new Error(`${message} cannot run`);
   if (!warned) console.warn(`NOT RUN: ${message} (npm test explains how to install it)`);
@@ -59,8 +59,8 @@ export function realRedis(): TestEngine | null {
  * });
  */
 export function engines(): readonly TestEngine[] {
-  const real = realRedis();
-  return [real ?? embedded];
+  const realEngine = realRedis();
+  return [realEngine ?? embeddedEngine];
 }
 
 /** Whether this is CI, where a missing program causes a failure instead of a warning. */

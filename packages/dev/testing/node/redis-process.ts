@@ -9,13 +9,13 @@ import { setTimeout as sleep } from "node:timers/promises";
  * Whether the process `pid` responds to PING on this port. The ID is checked because another server may have taken the
  * port first. A password error counts as a response.
  */
-async function redisAnswers(port: number, pid: number): Promise<boolean> {
+async function respondsToPing(port: number, pid: number): Promise<boolean> {
   const replies = await exchange(port, "PING\r\nINFO server\r\n");
   if (replies.startsWith("-NOAUTH")) return true;
   return replies.startsWith("+PONG") && new RegExp(`^process_id:${pid}\\r?$`, "m").test(replies);
 }
 
-const SILENCE_MS = 1_000;
+const IDLE_TIMEOUT_MS = 1_000;
 
 /** Returns all the text received once the connection closes or times out. */
 export function exchange(port: number, commands: string): Promise<string> {
@@ -23,7 +23,7 @@ export function exchange(port: number, commands: string): Promise<string> {
     let replies = "";
     const socket = connect({ port, host: "127.0.0.1" });
     socket.setEncoding("utf8");
-    socket.setTimeout(SILENCE_MS, () => socket.destroy());
+    socket.setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
     socket.on("connect", () => socket.write(`${commands}QUIT\r\n`));
     socket.on("data", (text: string) => {
       replies += text;
@@ -35,7 +35,7 @@ export function exchange(port: number, commands: string): Promise<string> {
 
 /** A server can take many seconds to start on a busy machine. */
 const START_TIMEOUT_MS = 60_000;
-const ASK_AGAIN_MS = 10;
+const POLL_INTERVAL_MS = 10;
 
 interface RedisProcessOptions {
   path: string;
@@ -52,8 +52,8 @@ export class RedisStartError extends Error {
 }
 
 export async function spawnRedis(options: RedisProcessOptions): Promise<ChildProcess> {
-  const log = join(options.folder, "redis-server.log");
-  const output = openSync(log, "w");
+  const logPath = join(options.folder, "redis-server.log");
+  const output = openSync(logPath, "w");
   const child = spawn(options.path, commandLine(options), {
     cwd: options.folder,
     stdio: ["ignore", output, output],
@@ -71,25 +71,25 @@ export async function spawnRedis(options: RedisProcessOptions): Promise<ChildPro
   });
   const deadline = performance.now() + START_TIMEOUT_MS;
   while (performance.now() < deadline) {
-    if (hasEnded(child) || failure) break;
-    if (child.pid !== undefined && (await redisAnswers(options.port, child.pid))) return child;
-    await sleep(ASK_AGAIN_MS);
+    if (hasExited(child) || failure) break;
+    if (child.pid !== undefined && (await respondsToPing(options.port, child.pid))) return child;
+    await sleep(POLL_INTERVAL_MS);
   }
-  await endProcess(child, "SIGKILL");
-  throw new RedisStartError(`redis-server did not start on port ${options.port}\n${tail(log)}`, {
+  await killProcess(child, "SIGKILL");
+  throw new RedisStartError(`redis-server did not start on port ${options.port}\n${readLogTail(logPath)}`, {
     cause: failure,
   });
 }
 
-export async function endProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  if (hasEnded(child) || child.pid === undefined) return;
+export async function killProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+  if (hasExited(child) || child.pid === undefined) return;
   child.ref();
-  const gone = once(child, "exit");
+  const exited = once(child, "exit");
   child.kill(signal);
-  await gone;
+  await exited;
 }
 
-export function hasEnded(child: ChildProcess): boolean {
+export function hasExited(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null;
 }
 
@@ -99,9 +99,9 @@ function commandLine({ port, folder, args }: RedisProcessOptions): string[] {
   return ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--daemonize", "no", ...save, ...args];
 }
 
-function tail(log: string): string {
+function readLogTail(logPath: string): string {
   try {
-    return readFileSync(log, "utf8").trimEnd().split("\n").slice(-5).join("\n");
+    return readFileSync(logPath, "utf8").trimEnd().split("\n").slice(-5).join("\n");
   } catch {
     return "";
   }
@@ -152,14 +152,14 @@ export interface Reaper {
 
 // The script reads process IDs from a pipe until the pipe closes, then cleans up. Only this Node process has the pipe's
 // write end, so the pipe closes when Node exits.
-const SCRIPT = `
+const REAPER_SCRIPT = `
 pid=
 while read -r line; do pid=$line; done
 if [ -n "$pid" ]; then kill -KILL "$pid" 2>/dev/null; fi
 rm -rf -- "$1"`;
 
 export function startReaper(folder: string): Reaper {
-  const shell = spawn("/bin/sh", ["-c", SCRIPT, "reaper", folder], {
+  const shell = spawn("/bin/sh", ["-c", REAPER_SCRIPT, "reaper", folder], {
     stdio: ["pipe", "ignore", "ignore"],
     cwd: "/",
     // Use a separate session so Ctrl-C doesn't kill the reaper too.

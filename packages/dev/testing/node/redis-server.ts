@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort } from "./free-port.ts";
 import {
-  endProcess,
-  hasEnded,
+  hasExited,
+  killProcess,
   RedisStartError,
   redisServerPath,
   spawnRedis,
@@ -15,7 +15,13 @@ import {
 const PORT_ATTEMPTS = 5;
 
 /** Signals that don't terminate a Redis server. */
-const SURVIVED: ReadonlySet<NodeJS.Signals> = new Set(["SIGSTOP", "SIGTSTP", "SIGCONT", "SIGHUP", "SIGPIPE"]);
+const NONFATAL_SIGNALS: ReadonlySet<NodeJS.Signals> = new Set([
+  "SIGSTOP",
+  "SIGTSTP",
+  "SIGCONT",
+  "SIGHUP",
+  "SIGPIPE",
+]);
 
 /** Options for {@link startRedisServer}. */
 export interface RedisServerOptions {
@@ -67,7 +73,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
   const reaper = startReaper(folder);
   const start = (port: number): Promise<ChildProcess> =>
     spawnRedis({ path, port, folder, args, onProcess: reaper.watch });
-  const cleanUp = async (): Promise<void> => {
+  const cleanup = async (): Promise<void> => {
     reaper.dismiss();
     await rm(folder, { recursive: true, force: true, maxRetries: 3 });
   };
@@ -77,10 +83,10 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
   try {
     [child, port] = await startOnPort(options.port, start);
   } catch (error) {
-    await cleanUp();
+    await cleanup();
     throw error;
   }
-  let stopped: Promise<void> | undefined;
+  let stopPromise: Promise<void> | undefined;
 
   const server: RedisServer = {
     url: `redis://127.0.0.1:${port}`,
@@ -89,24 +95,24 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
       return child.pid ?? 0;
     },
     get running() {
-      return !hasEnded(child);
+      return !hasExited(child);
     },
     async kill(signal = "SIGKILL") {
-      if (SURVIVED.has(signal)) child.kill(signal);
-      else await endProcess(child, signal);
+      if (NONFATAL_SIGNALS.has(signal)) child.kill(signal);
+      else await killProcess(child, signal);
     },
     async restart() {
-      if (stopped) throw new Error("cannot restart the server: it was stopped and its data was removed");
-      if (!hasEnded(child)) {
+      if (stopPromise) throw new Error("cannot restart the server: it was stopped and its data was removed");
+      if (!hasExited(child)) {
         // A frozen process can't shut down.
         child.kill("SIGCONT");
-        await endProcess(child, "SIGTERM");
+        await killProcess(child, "SIGTERM");
       }
       child = await start(port);
     },
     stop() {
-      stopped ??= endProcess(child, "SIGKILL").then(cleanUp);
-      return stopped;
+      stopPromise ??= killProcess(child, "SIGKILL").then(cleanup);
+      return stopPromise;
     },
     [Symbol.asyncDispose]: () => server.stop(),
   };
@@ -115,27 +121,28 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
 
 /**
  * Another process may take a free port before the server listens, so this retries with a new one. It never retries
- * `wanted`.
+ * `requestedPort`.
  */
 async function startOnPort(
-  wanted: number | undefined,
+  requestedPort: number | undefined,
   start: (port: number) => Promise<ChildProcess>,
 ): Promise<[ChildProcess, number]> {
   for (let attempt = 1; ; attempt++) {
-    const port = wanted ?? (await freePort());
+    const port = requestedPort ?? (await freePort());
     try {
       return [await start(port), port];
     } catch (error) {
-      const canRetry = wanted === undefined && error instanceof RedisStartError && attempt < PORT_ATTEMPTS;
+      const canRetry =
+        requestedPort === undefined && error instanceof RedisStartError && attempt < PORT_ATTEMPTS;
       if (!canRetry) throw error;
     }
   }
 }
 
 export async function startAll(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
-  const started = await Promise.allSettled(options.map(startRedisServer));
-  const failed = started.find((outcome) => outcome.status === "rejected");
-  const servers = started.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
+  const outcomes = await Promise.allSettled(options.map(startRedisServer));
+  const failed = outcomes.find((outcome) => outcome.status === "rejected");
+  const servers = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
   if (!failed) return servers;
   await stopAll(servers);
   throw failed.reason;

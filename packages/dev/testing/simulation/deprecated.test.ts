@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { type ReadRequest, readRequest } from "../fetch-request.ts";
+import { type BufferedRequest, readRequest } from "../fetch-request.ts";
 import { startSimulation } from "./simulation.ts";
 
 const request = (...command: string[]) =>
-  readRequest("http://redis.test", { method: "POST", body: JSON.stringify(command) }) as ReadRequest;
+  readRequest("http://redis.test", { method: "POST", body: JSON.stringify(command) }) as BufferedRequest;
 
 it("carryOut returns the response synchronously, or undefined while the server is down", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
@@ -39,7 +39,10 @@ it("carryOut with a script fault callback returns a promise, even while the serv
 it("carryOut runs none of a transaction's commands if one is invalid", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const body = JSON.stringify([["INCR", "count"], ["INCR"]]);
-  const transaction = readRequest("http://redis.test/multi-exec", { method: "POST", body }) as ReadRequest;
+  const transaction = readRequest("http://redis.test/multi-exec", {
+    method: "POST",
+    body,
+  }) as BufferedRequest;
   expect(await server.carryOut(transaction).then((answer) => answer?.status)).toBe(400);
   expect(server.command("GET", "count")).toBeNull();
 });

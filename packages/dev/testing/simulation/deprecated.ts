@@ -2,13 +2,13 @@ import type { CommandTable } from "../../gateway/engine/commands.ts";
 import type { Argument } from "../../gateway/engine/connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { answerOf, errorBody, type Reply } from "../../gateway/reply.ts";
+import { buildResponse, errorBody, type Reply } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
-import { disturbed, readOutcome } from "../../gateway/scripts/fault-wrapper.ts";
+import { readOutcome, wrapWithFaults } from "../../gateway/scripts/fault-wrapper.ts";
 import { KeyLocking, sha1 } from "../../gateway/scripts/key-locking.ts";
-import type { ReadRequest } from "../fetch-request.ts";
+import type { BufferedRequest } from "../fetch-request.ts";
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly body: string;
 }
@@ -16,78 +16,85 @@ interface Answer {
 // Most earlier builds of `carryOut` returned the response directly, but one returned a promise. This type supports
 // both.
 /** A response that also works as a promise of itself. */
-export type CarriedOut = Answer & Promise<Answer | undefined>;
+export type CarriedOut = HttpResponse & Promise<HttpResponse | undefined>;
 
-interface Server {
+interface CarryOutDependencies {
   readonly table: CommandTable;
   readonly time: { entered(): void };
   isDown(): boolean;
-  withStops(inScripts: FindScriptFault | undefined): FindScriptFault;
-  execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<Answer | undefined>;
+  withPlannedStops(findScriptFault: FindScriptFault | undefined): FindScriptFault;
+  execute(request: BufferedRequest, findScriptFault?: FindScriptFault): Promise<HttpResponse | undefined>;
   /**
-   * Runs the command `sent`, and returns its reply after passing it through `replyTo`. Command listeners see that reply
+   * Runs the command `sentArgs`, and returns its reply after passing it through `mapReply`. Command listeners see that reply
    * with the client's original `args`.
    */
-  send(sent: readonly Argument[], args: readonly string[], replyTo: (reply: Reply) => Reply): Reply;
+  send(sentArgs: readonly Argument[], args: readonly string[], mapReply: (reply: Reply) => Reply): Reply;
 }
 
-const TRANSACTION = /\/multi-exec\/?(?:\?|$)/;
+const TRANSACTION_PATH = /\/multi-exec\/?(?:\?|$)/;
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
 /** The deprecated `carryOut` method is synchronous, so it can't use the gateway's asynchronous executor. */
-export function createCarryOut({ table, time, isDown, withStops, execute, send }: Server) {
+export function createCarryOut({
+  table,
+  time,
+  isDown,
+  withPlannedStops,
+  execute,
+  send,
+}: CarryOutDependencies) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
   const sources = new Map<string, Argument>();
 
-  function run(command: Parameters<KeyLocking["prepare"]>[0], find: FindScriptFault): Reply {
+  function run(command: Parameters<KeyLocking["prepare"]>[0], findFault: FindScriptFault): Reply {
     const args = command.args.map(String);
     const prepared = keyLocking.prepare(command);
     if (prepared.source !== undefined) sources.set(sha1(prepared.source), prepared.source);
-    const fault = command.name.startsWith("eval") ? find(args) : undefined;
+    const fault = command.name.startsWith("eval") ? findFault(args) : undefined;
     if (!fault) return send(prepared.args, args, prepared.reply ?? ((reply) => reply));
     // Faults are injected into the script source. If only the digest is known, the client must send the source.
     const source = prepared.source ?? sources.get(String(prepared.args[1]));
     if (source === undefined) return NO_SCRIPT;
-    return send(["EVAL", disturbed(source, fault, true), ...prepared.args.slice(2)], args, (reply) => {
-      const read = readOutcome(reply);
-      fault.ended(read?.outcome);
-      return read ? read.reply : reply;
+    return send(["EVAL", wrapWithFaults(source, fault, true), ...prepared.args.slice(2)], args, (reply) => {
+      const decoded = readOutcome(reply);
+      fault.ended(decoded?.outcome);
+      return decoded ? decoded.reply : reply;
     });
   }
 
-  function answerAtOnce(request: ReadRequest, afterCalls: number | undefined): Answer {
+  function executeSync(request: BufferedRequest, afterCalls: number | undefined): HttpResponse {
     const { url, method, body, resend } = request;
-    const find = withStops(
+    const findFault = withPlannedStops(
       afterCalls === undefined ? undefined : () => ({ afterCalls, refusesPublish: false, ended() {} }),
     );
     try {
       const target = readTarget(url.replace(/^\w+:\/\/[^/?#]+/, ""));
       const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
-      const replies = commands.map((command) => run(command, find));
+      const replies = commands.map((command) => run(command, findFault));
       const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";
-      const answer = answerOf(kind, replies, { resp2: false, encoding });
-      return { status: answer.status, body: String(answer.body) };
+      const response = buildResponse(kind, replies, { resp2: false, encoding });
+      return { status: response.status, body: String(response.body) };
     } catch (error) {
       if (!(error instanceof RequestProblem)) throw error;
       return { status: error.status, body: errorBody(error.message) };
     }
   }
 
-  function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
+  function carryOut(request: BufferedRequest, stopAfter?: number | FindScriptFault) {
     // Pass fault functions and transactions to `execute`, which returns a promise. Callers that use either feature
     // expect a promise, because the only earlier build that supported these features returned one.
     if (typeof stopAfter === "function") return execute(request, stopAfter);
-    if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
+    if (stopAfter === undefined && TRANSACTION_PATH.test(request.url)) return execute(request);
     time.entered();
-    return isDown() ? undefined : addPromiseMethods(answerAtOnce(request, stopAfter));
+    return isDown() ? undefined : addPromiseMethods(executeSync(request, stopAfter));
   }
   return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
 }
 
 /** The added methods aren't enumerable, so the response still equals a plain object. */
-function addPromiseMethods(answer: Answer): Answer {
-  const promise = Promise.resolve({ ...answer });
+function addPromiseMethods(response: HttpResponse): HttpResponse {
+  const promise = Promise.resolve({ ...response });
   for (const name of ["then", "catch", "finally"] as const)
-    Object.defineProperty(answer, name, { value: promise[name].bind(promise) });
-  return answer;
+    Object.defineProperty(response, name, { value: promise[name].bind(promise) });
+  return response;
 }

@@ -82,12 +82,12 @@ export interface InjectedFault {
   readonly server?: string;
 }
 
-export interface Injector {
+export interface FaultInjector {
   readonly injected: readonly InjectedFault[];
   /** A fault's probability per message, or 0 if the run excludes it or faults have ended. */
   rate(kind: FaultKind): number;
   /** Whether a planned fault happens. Records it if so. */
-  inject(kind: FaultKind, id: string, client?: string, lastsMs?: number, server?: string): boolean;
+  inject(kind: FaultKind, id: string, client?: string, durationMs?: number, server?: string): boolean;
   end(): void;
   onFault(listener: (fault: InjectedFault) => void): void;
 }
@@ -95,22 +95,22 @@ export interface Injector {
 export function createInjector(
   time: VirtualTime,
   rates: ReadonlyMap<FaultKind, number>,
-  without: ReadonlySet<string>,
-): Injector {
+  excludedIds: ReadonlySet<string>,
+): FaultInjector {
   const injected: InjectedFault[] = [];
   const listeners: ((fault: InjectedFault) => void)[] = [];
   let ended = false;
   return {
     injected,
     rate: (kind) => (ended ? 0 : (rates.get(kind) ?? 0)),
-    inject(kind, id, client, lastsMs, server) {
-      const whole = `${kind} ${id}`;
-      if (ended || without.has(whole)) return false;
+    inject(kind, id, client, durationMs, server) {
+      const fullId = `${kind} ${id}`;
+      if (ended || excludedIds.has(fullId)) return false;
       const fault: InjectedFault = {
-        id: whole,
+        id: fullId,
         kind,
         atMs: time.nowMs,
-        ...(lastsMs !== undefined && { untilMs: time.nowMs + lastsMs }),
+        ...(durationMs !== undefined && { untilMs: time.nowMs + durationMs }),
         ...(client !== undefined && { client }),
         ...(server !== undefined && { server }),
       };

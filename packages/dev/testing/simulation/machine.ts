@@ -55,33 +55,33 @@ export function createMachine(
   const rate = 1 + random.between(-maxDrift, maxDrift);
   const startMs = random.between(0, 1e6) + (stands ? EPOCH_MS : 0);
   let wallOffsetMs = EPOCH_MS + random.between(-1e5, 1e5);
-  let stoppedMs = 0;
+  let totalStoppedMs = 0;
   let state: Machine["state"] = "running";
-  let thawing: Planned | undefined;
+  let thawEvent: Planned | undefined;
   let clockStoppedAt: number | undefined;
-  let backlog: { what: () => void; timer: boolean }[] = [];
+  let backlog: { what: () => void; isTimer: boolean }[] = [];
   const timers = new Map<number, Timer>();
-  let handles = 0;
+  let lastHandle = 0;
   let unblock: (() => void) | undefined;
 
-  const monotonic = () => startMs + ((clockStoppedAt ?? time.nowMs) - stoppedMs) * rate;
+  const monotonicNow = () => startMs + ((clockStoppedAt ?? time.nowMs) - totalStoppedMs) * rate;
   /** The true time at which the monotonic clock shows `dueMs`. */
-  const toTrueTime = (dueMs: number) => (dueMs - startMs) / rate + stoppedMs;
-  let shownMs = monotonic();
-  const now = () => (stands ? Math.floor(shownMs) : monotonic());
+  const toTrueTime = (dueMs: number) => (dueMs - startMs) / rate + totalStoppedMs;
+  let workerClockMs = monotonicNow();
+  const now = () => (stands ? Math.floor(workerClockMs) : monotonicNow());
 
   /** Advances a Worker's clock as far as its timers allow. */
-  function catchUp(): void {
-    const dueMs = Math.min(monotonic(), ...[...timers.values()].map((timer) => timer.dueMs));
-    shownMs = Math.max(shownMs, dueMs);
+  function advanceWorkerClock(): void {
+    const dueMs = Math.min(monotonicNow(), ...[...timers.values()].map((timer) => timer.dueMs));
+    workerClockMs = Math.max(workerClockMs, dueMs);
   }
 
-  function deliver(what: () => void, timer = false): void {
+  function deliver(what: () => void, isTimer = false): void {
     if (state === "running") {
       time.entered();
-      if (stands) catchUp();
+      if (stands) advanceWorkerClock();
       what();
-    } else if (state === "frozen") backlog.push({ what, timer });
+    } else if (state === "frozen") backlog.push({ what, isTimer });
   }
 
   /** A Worker fires timers in due order, even if multiple are overdue. */
@@ -90,7 +90,7 @@ export function createMachine(
     return handle;
   }
 
-  function plan(handle: number, dueMs: number, fire: () => void): Timer {
+  function scheduleTimer(handle: number, dueMs: number, fire: () => void): Timer {
     const run = (): void =>
       deliver(() => {
         if (!timers.has(handle)) return;
@@ -118,24 +118,25 @@ export function createMachine(
       clockStoppedAt = time.nowMs;
       for (const timer of timers.values()) timer.planned.cancel();
     }
-    thawing = time.at(time.nowMs + ms, thaw);
+    thawEvent = time.at(time.nowMs + ms, thaw);
   }
 
   function thaw(): void {
     if (state !== "frozen") return;
-    thawing?.cancel();
+    thawEvent?.cancel();
     state = "running";
     if (clockStoppedAt !== undefined) {
-      stoppedMs += time.nowMs - clockStoppedAt;
+      totalStoppedMs += time.nowMs - clockStoppedAt;
       clockStoppedAt = undefined;
-      for (const [handle, timer] of timers) timers.set(handle, plan(handle, timer.dueMs, timer.fire));
+      for (const [handle, timer] of timers)
+        timers.set(handle, scheduleTimer(handle, timer.dueMs, timer.fire));
     }
     time.entered();
     unblock?.();
     unblock = undefined;
     // Platforms run overdue timers and received messages in either order, each callback as its own task.
     const timersFirst = random.chance(0.5) || stands;
-    backlog.sort((a, b) => Number(b.timer === timersFirst) - Number(a.timer === timersFirst));
+    backlog.sort((a, b) => Number(b.isTimer === timersFirst) - Number(a.isTimer === timersFirst));
     for (const { what } of backlog) time.at(time.nowMs, () => deliver(what));
     backlog = [];
   }
@@ -144,8 +145,8 @@ export function createMachine(
     now,
     wall: () => (stands ? now() : Math.floor(wallOffsetMs + time.nowMs * rate)),
     setTimeout(fire, ms) {
-      const handle = ++handles;
-      timers.set(handle, plan(handle, now() + Math.max(ms, 0), fire));
+      const handle = ++lastHandle;
+      timers.set(handle, scheduleTimer(handle, now() + Math.max(ms, 0), fire));
       return handle;
     },
     clearTimeout(handle) {
@@ -163,7 +164,7 @@ export function createMachine(
       return state;
     },
     get lagMs() {
-      return monotonic() - now();
+      return monotonicNow() - now();
     },
     deliver,
     freeze,
@@ -176,7 +177,7 @@ export function createMachine(
     },
     thaw,
     kill() {
-      thawing?.cancel();
+      thawEvent?.cancel();
       state = "dead";
       for (const timer of timers.values()) timer.planned.cancel();
       timers.clear();

@@ -1,31 +1,35 @@
 import type { Random } from "../random.ts";
-import type { StruckClient } from "./fault-plan.ts";
-import type { Injector, PlatformFault } from "./faults.ts";
+import type { TargetClient } from "./fault-plan.ts";
+import type { FaultInjector, PlatformFault } from "./faults.ts";
 
 /** Where a client runs: a standalone process, a deployed Cloudflare Worker, or AWS Lambda. */
 export type Platform = "server" | "worker" | "lambda";
 
-const FAULTS: Partial<Record<Platform, PlatformFault>> = { worker: "compute", lambda: "freeze-idle" };
+const FAULT_BY_PLATFORM: Partial<Record<Platform, PlatformFault>> = {
+  worker: "compute",
+  lambda: "freeze-idle",
+};
 const PAUSE_MS = [1000, 30_000] as const;
 /** A freeze at least this long drops the client's event streams. */
-const DROPS_AFTER_MS = 3000;
+const DROP_STREAMS_AFTER_MS = 3000;
 
 /** Creates `SimulatedClient.pause`. */
 export function createPause(
   name: string,
   platform: Platform,
-  { machine, networks }: StruckClient,
+  { machine, networks }: TargetClient,
   random: Random,
-  injector: Injector,
+  injector: FaultInjector,
 ): () => Promise<boolean> {
-  const kind = FAULTS[platform];
-  let pauses = 0;
+  const kind = FAULT_BY_PLATFORM[platform];
+  let pauseCount = 0;
   return async () => {
     if (!kind || machine.state !== "running") return false;
-    const [drawn, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauses}`];
+    const [roll, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauseCount}`];
     // Pauses are rarer than messages, so use the square root of the per-message rate to raise the chance of a fault.
-    if (drawn >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
-    if (kind === "freeze-idle" && ms >= DROPS_AFTER_MS) for (const { streams } of networks) streams.drop();
+    if (roll >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
+    if (kind === "freeze-idle" && ms >= DROP_STREAMS_AFTER_MS)
+      for (const { streams } of networks) streams.drop();
     await machine.block(ms);
     return true;
   };

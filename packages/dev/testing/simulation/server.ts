@@ -1,10 +1,10 @@
 import type { CommandEngine } from "../../gateway/engine/engine.ts";
-import { Executor, readServerFacts } from "../../gateway/execution/executor.ts";
+import { Executor, readServerInfo } from "../../gateway/execution/executor.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";
+import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
-import type { ReadRequest } from "../fetch-request.ts";
+import type { BufferedRequest } from "../fetch-request.ts";
 import { type CarriedOut, createCarryOut } from "./deprecated.ts";
 import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";
 import type { VirtualTime } from "./virtual-time.ts";
@@ -22,13 +22,13 @@ export interface SimulatedServer {
    *
    * @param inScripts - Faults to inject into the request's scripts.
    */
-  execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
+  execute(request: BufferedRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
   /**
    * @deprecated Use `execute`. You can read this method's result directly or `await` it. Don't call `then` on the
    * result, because it's `undefined` while the server is down.
    * @param stopAfter - Stops scripts after this many commands. If it's a function, this behaves like `execute`.
    */
-  carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): CarriedOut;
+  carryOut(request: BufferedRequest, stopAfter?: number | FindScriptFault): CarriedOut;
   /** Stops the next matching script after `after` commands. */
   stopNext(after: number, fits: (command: readonly string[]) => boolean): PlannedStop;
   /**
@@ -97,13 +97,13 @@ export interface ServerAnswer {
   readonly body: string;
 }
 
-interface Copied {
+interface KeySnapshot {
   readonly key: string;
   readonly value: Buffer;
   readonly expiresAt: string;
 }
 
-let facts: ReturnType<typeof readServerFacts> | undefined;
+let serverFacts: ReturnType<typeof readServerInfo> | undefined;
 
 /** @param clock default: the true time. */
 export async function startServer(
@@ -113,150 +113,155 @@ export async function startServer(
   let offsetMs = EPOCH_MS + skewMs;
   const wallMs = () => offsetMs + time.nowMs * rate;
   const valkey = await bootValkey(wallMs);
-  const main = valkey.connect();
+  const mainConnection = valkey.connect();
   // Run the server's periodic tasks less often. Simulated time jumps from one event to the next, and the tasks don't
   // need to run after every jump.
-  main.call("CONFIG", "SET", "hz", "1");
+  mainConnection.call("CONFIG", "SET", "hz", "1");
   const subscribers = createSubscribers(valkey);
-  const engine = engineOver(main, subscribers);
-  facts ??= readServerFacts(engine);
-  const executor = new Executor(engine, await facts, { faults: true, strictKeyLocking: false });
-  const watchers: { readonly listener: CommandListener; readonly look: Look }[] = [];
-  const delivered = new WeakSet<ReadRequest>();
-  let upAgainAt = 0;
-  let fullUntil = 0;
+  const engine = createEngine(mainConnection, subscribers);
+  serverFacts ??= readServerInfo(engine);
+  const executor = new Executor(engine, await serverFacts, { faults: true, strictKeyLocking: false });
+  const commandListeners: { readonly listener: CommandListener; readonly look: Look }[] = [];
+  const deliveredRequests = new WeakSet<BufferedRequest>();
+  let downUntil = 0;
+  let memoryFullUntil = 0;
   let pausedUntil = 0;
-  let slow = { byMs: 0, untilMs: 0 };
-  let copied: Copied[] = [];
-  const stops: {
+  let slowdown = { byMs: 0, untilMs: 0 };
+  let snapshot: KeySnapshot[] = [];
+  const plannedStops: {
     readonly after: number;
     readonly fits: (command: readonly string[]) => boolean;
     stopped: boolean | undefined;
   }[] = [];
 
-  function tell(args: readonly string[], reply: Reply, isDuplicate = false): void {
-    const looks = watchers.map(({ look }) => look(args));
-    const seen = main.calls(looks.flat());
-    for (const [i, { listener }] of watchers.entries())
-      listener(args, plainValue(reply) as ServerReply, seen.splice(0, looks[i]?.length), isDuplicate);
+  function notifyListeners(args: readonly string[], reply: Reply, isDuplicate = false): void {
+    const probeCommands = commandListeners.map(({ look }) => look(args));
+    const probeReplies = mainConnection.calls(probeCommands.flat());
+    for (const [i, { listener }] of commandListeners.entries())
+      listener(
+        args,
+        toPlainValue(reply) as ServerReply,
+        probeReplies.splice(0, probeCommands[i]?.length),
+        isDuplicate,
+      );
   }
 
   /** "0" means no limit. */
   function limitMemory(bytes: string): void {
-    main.call("CONFIG", "SET", "maxmemory", bytes);
+    mainConnection.call("CONFIG", "SET", "maxmemory", bytes);
   }
 
   function copy(): void {
-    const keys = main.call("KEYS", "*") as readonly string[];
-    copied = keys.map((key) => ({
+    const keys = mainConnection.call("KEYS", "*") as readonly string[];
+    snapshot = keys.map((key) => ({
       key,
-      value: main.send(["DUMP", key]) as Buffer,
-      expiresAt: String(main.call("PEXPIRETIME", key)),
+      value: mainConnection.send(["DUMP", key]) as Buffer,
+      expiresAt: String(mainConnection.call("PEXPIRETIME", key)),
     }));
   }
 
   /** A scheduled stop takes precedence over other script faults. */
-  const withStops =
-    (inScripts: FindScriptFault | undefined): FindScriptFault =>
+  const withPlannedStops =
+    (findScriptFault: FindScriptFault | undefined): FindScriptFault =>
     (script) => {
-      const planned = stops.find(({ fits }) => fits(script));
-      if (!planned) return inScripts?.(script);
+      const plannedStop = plannedStops.find(({ fits }) => fits(script));
+      if (!plannedStop) return findScriptFault?.(script);
       const ended = (outcome: { readonly stopped: boolean } | undefined) => {
         if (!outcome) return;
-        planned.stopped = outcome.stopped;
-        stops.splice(stops.indexOf(planned), 1);
+        plannedStop.stopped = outcome.stopped;
+        plannedStops.splice(plannedStops.indexOf(plannedStop), 1);
       };
-      return { afterCalls: planned.after, refusesPublish: false, ended };
+      return { afterCalls: plannedStop.after, refusesPublish: false, ended };
     };
 
   const carryOut = createCarryOut({
-    table: (await facts).commands,
+    table: (await serverFacts).commands,
     time,
-    isDown: () => time.nowMs < upAgainAt,
-    withStops,
-    execute: (request, inScripts) => server.execute(request, inScripts),
-    send(sent, args, replyTo) {
-      const reply = replyTo(main.send(sent));
+    isDown: () => time.nowMs < downUntil,
+    withPlannedStops,
+    execute: (request, findScriptFault) => server.execute(request, findScriptFault),
+    send(sentArgs, args, mapReply) {
+      const reply = mapReply(mainConnection.send(sentArgs));
       subscribers.deliver();
-      tell(args, reply);
+      notifyListeners(args, reply);
       return reply;
     },
   });
 
   const server: SimulatedServer = {
     carryOut,
-    async execute(request, inScripts) {
+    async execute(request, findScriptFault) {
       const { url, method, body, resend } = request;
-      const isDuplicate = delivered.has(request);
-      delivered.add(request);
+      const isDuplicate = deliveredRequests.has(request);
+      deliveredRequests.add(request);
       time.entered();
-      if (time.nowMs < upAgainAt) return undefined;
-      const find = withStops(inScripts);
+      if (time.nowMs < downUntil) return undefined;
+      const findFault = withPlannedStops(findScriptFault);
       try {
         const target = readTarget(url.replace(ORIGIN, ""));
         const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
         let outcome: Reply[] | Error = [];
-        if (kind === "transaction") outcome = await executor.transaction(commands, "full", find);
+        if (kind === "transaction") outcome = await executor.transaction(commands, "full", findFault);
         else
           for (const command of commands) {
-            const [reply = null] = await executor.run([command], "full", find);
-            tell(command.args.map(String), reply, isDuplicate);
+            const [reply = null] = await executor.run([command], "full", findFault);
+            notifyListeners(command.args.map(String), reply, isDuplicate);
             outcome.push(reply);
           }
         const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";
-        const answer = answerOf(kind, outcome, { resp2: false, encoding });
-        return { status: answer.status, body: String(answer.body) };
+        const response = buildResponse(kind, outcome, { resp2: false, encoding });
+        return { status: response.status, body: String(response.body) };
       } catch (error) {
         if (!(error instanceof RequestProblem)) throw error;
         return { status: error.status, body: errorBody(error.message) };
       }
     },
     stopNext(after, fits) {
-      const planned = { after, fits, stopped: undefined };
-      stops.push(planned);
-      return planned;
+      const plannedStop = { after, fits, stopped: undefined };
+      plannedStops.push(plannedStop);
+      return plannedStop;
     },
-    subscribe: (...subscription) => (time.nowMs < upAgainAt ? undefined : subscribers.add(...subscription)),
+    subscribe: (...subscription) => (time.nowMs < downUntil ? undefined : subscribers.add(...subscription)),
     command(...args) {
-      const reply = main.call(...args);
+      const reply = mainConnection.call(...args);
       subscribers.deliver();
       return reply;
     },
     wallMs,
-    onCommand: (listener, look = () => []) => void watchers.push({ listener, look }),
+    onCommand: (listener, look = () => []) => void commandListeners.push({ listener, look }),
     restart(downMs, data) {
-      upAgainAt = Math.max(upAgainAt, time.nowMs + downMs);
-      fullUntil = time.nowMs;
+      downUntil = Math.max(downUntil, time.nowMs + downMs);
+      memoryFullUntil = time.nowMs;
       pausedUntil = time.nowMs;
       limitMemory("0");
       valkey.renewRunId();
       subscribers.cut();
-      main.call("SCRIPT", "FLUSH");
-      if (data !== "kept") main.call("FLUSHALL");
+      mainConnection.call("SCRIPT", "FLUSH");
+      if (data !== "kept") mainConnection.call("FLUSHALL");
       if (data !== "as copied") return;
-      for (const { key, value, expiresAt } of copied)
-        main.call("RESTORE", key, expiresAt === "-1" ? "0" : expiresAt, value, "ABSTTL");
+      for (const { key, value, expiresAt } of snapshot)
+        mainConnection.call("RESTORE", key, expiresAt === "-1" ? "0" : expiresAt, value, "ABSTTL");
     },
     copy,
     stepClock(ms) {
       offsetMs += ms;
     },
     fillMemory(forMs) {
-      fullUntil = Math.max(fullUntil, time.nowMs + forMs);
+      memoryFullUntil = Math.max(memoryFullUntil, time.nowMs + forMs);
       limitMemory("1");
-      time.at(fullUntil, () => {
-        if (time.nowMs >= fullUntil) limitMemory("0");
+      time.at(memoryFullUntil, () => {
+        if (time.nowMs >= memoryFullUntil) limitMemory("0");
       });
     },
     pause(forMs) {
       pausedUntil = Math.max(pausedUntil, time.nowMs + forMs);
     },
     slowDown(byMs, forMs) {
-      slow = { byMs, untilMs: time.nowMs + forMs };
+      slowdown = { byMs, untilMs: time.nowMs + forMs };
     },
-    waitMs: () => Math.max(pausedUntil - time.nowMs, 0) + (time.nowMs < slow.untilMs ? slow.byMs : 0),
+    waitMs: () => Math.max(pausedUntil - time.nowMs, 0) + (time.nowMs < slowdown.untilMs ? slowdown.byMs : 0),
     heal() {
-      upAgainAt = fullUntil = pausedUntil = slow.untilMs = time.nowMs;
+      downUntil = memoryFullUntil = pausedUntil = slowdown.untilMs = time.nowMs;
       limitMemory("0");
     },
   };
@@ -264,43 +269,47 @@ export async function startServer(
 }
 
 /** All clients can share the connection because commands run one at a time. */
-function engineOver(main: ValkeyConnection, subscribers: Subscribers): CommandEngine {
+function createEngine(mainConnection: ValkeyConnection, subscribers: Subscribers): CommandEngine {
   const connection = {
     async send(args: Parameters<ValkeyConnection["send"]>[0]) {
-      const reply = main.send(args);
+      const reply = mainConnection.send(args);
       subscribers.deliver();
       return reply;
     },
   };
   return {
     shared: async () => connection,
-    isolated: (use) => use(connection),
-    own: (_, args) => connection.send(args),
+    withDedicatedConnection: (fn) => fn(connection),
+    sendInternal: (_, args) => connection.send(args),
   };
 }
 
 type Subscribers = ReturnType<typeof createSubscribers>;
 
 function createSubscribers(valkey: Valkey) {
-  const all = new Set<{ connection: ValkeyConnection; onMessage(message: string): void; onEnd(): void }>();
+  const subscriberSet = new Set<{
+    connection: ValkeyConnection;
+    onMessage(message: string): void;
+    onEnd(): void;
+  }>();
   return {
     add(channel: string, onMessage: (message: string) => void, onEnd: () => void) {
       const subscriber = { connection: valkey.connect(), onMessage, onEnd };
       subscriber.connection.call("SUBSCRIBE", channel);
-      all.add(subscriber);
+      subscriberSet.add(subscriber);
       return () => {
-        if (all.delete(subscriber)) subscriber.connection.close();
+        if (subscriberSet.delete(subscriber)) subscriber.connection.close();
       };
     },
     /** Call this after each command. */
     deliver() {
-      for (const { connection, onMessage } of [...all])
+      for (const { connection, onMessage } of [...subscriberSet])
         for (const message of connection.pushed())
           if (Array.isArray(message) && message[0] === "message") onMessage(String(message[2]));
     },
     cut() {
-      for (const subscriber of [...all]) {
-        all.delete(subscriber);
+      for (const subscriber of [...subscriberSet]) {
+        subscriberSet.delete(subscriber);
         subscriber.connection.close();
         subscriber.onEnd();
       }

@@ -1,11 +1,11 @@
 import type { Clock } from "@holdfast/sdk";
 import { createRandom, type Random } from "../random.ts";
-import { planDisasters, type StruckClient } from "./fault-plan.ts";
+import { planFaults, type TargetClient } from "./fault-plan.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
 import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { createPause, type Platform } from "./platforms.ts";
-import { type Node, planNodeDisasters } from "./quorum-fault-plan.ts";
+import { type Node, planNodeFaults } from "./quorum-fault-plan.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
@@ -79,9 +79,9 @@ export interface Simulation {
 }
 
 /** The lowest and highest probability of a fault per message. */
-const RATES = [0.003, 0.15] as const;
+const FAULT_RATE_RANGE = [0.003, 0.15] as const;
 /** Each clock's maximum drift from true time. Using half keeps any two clocks within `MAX_DRIFT` of each other. */
-const MAX_DRIFT_EACH = MAX_DRIFT / 2;
+const MAX_DRIFT_PER_CLOCK = MAX_DRIFT / 2;
 const MAX_SKEW_MS = 30_000;
 
 /**
@@ -96,28 +96,33 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
     every = false,
     faultsMs,
     without = new Set(),
-    nodes: several,
+    nodes: nodesOptions,
   } = options;
   const time = createVirtualTime();
-  const nodes = several
-    ? await startNodes(time, seed, several)
+  const nodes = nodesOptions
+    ? await startNodes(time, seed, nodesOptions)
     : [{ name: "redis", server: await startServer(time) }];
   const { server } = nodes[0] as Node;
-  const chosen = mix(createRandom(seed, "mix"), faults, several ? SELDOM_FOR_NODES : SELDOM, every);
-  const injector = createInjector(time, chosen, without);
-  const clients = new Map<string, StruckClient>();
-  const scene = { kinds: new Set(chosen.keys()), faultsMs, time, injector };
-  planDisasters({
-    ...scene,
+  const faultRates = chooseFaultRates(
+    createRandom(seed, "mix"),
+    faults,
+    nodesOptions ? RARE_NODE_FAULTS : RARE_FAULTS,
+    every,
+  );
+  const injector = createInjector(time, faultRates, without);
+  const clients = new Map<string, TargetClient>();
+  const planContext = { kinds: new Set(faultRates.keys()), faultsMs, time, injector };
+  planFaults({
+    ...planContext,
     random: createRandom(seed, "disasters"),
-    server: several ? undefined : server,
+    server: nodesOptions ? undefined : server,
     clients,
   });
-  if (several)
-    planNodeDisasters({
-      ...scene,
+  if (nodesOptions)
+    planNodeFaults({
+      ...planContext,
       random: createRandom(seed, "node disasters"),
-      mendMs: several.mendMs,
+      mendMs: nodesOptions.mendMs,
       nodes,
       clients,
     });
@@ -129,7 +134,7 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
     injected: injector.injected,
     onFault: injector.onFault,
     addClient(name, { near = false, platform = "server" } = {}) {
-      const maxDrift = several ? MAX_DRIFT_EACH : MAX_DRIFT;
+      const maxDrift = nodesOptions ? MAX_DRIFT_PER_CLOCK : MAX_DRIFT;
       const machine = createMachine(
         time,
         createRandom(seed, `machine ${name}`),
@@ -137,10 +142,20 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
         platform === "worker",
       );
       const networks = nodes.map(({ name: node, server }) => {
-        const link = several ? `${name}>${node}` : name;
+        const link = nodesOptions ? `${name}>${node}` : name;
         const random = createRandom(seed, `network ${link}`);
-        const stops = createRandom(seed, `stops ${link}`);
-        return createNetwork({ client: name, link, machine, server, time, random, stops, injector, near });
+        const scriptStopRandom = createRandom(seed, `stops ${link}`);
+        return createNetwork({
+          client: name,
+          link,
+          machine,
+          server,
+          time,
+          random,
+          scriptStopRandom,
+          injector,
+          near,
+        });
       });
       clients.set(name, { machine, networks });
       const urls = nodes.map((node) => `http://${node.name}.test`);
@@ -152,7 +167,7 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
         createRandom(seed, `pauses ${name}`),
         injector,
       );
-      const fetch = fetchOver(urls, networks);
+      const fetch = createRoutingFetch(urls, networks);
       return { name, url, urls, clock: machine.clock, fetch, machine, platform, pause };
     },
     random: (label) => createRandom(seed, `work ${label}`),
@@ -162,7 +177,7 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
         machine.thaw();
         for (const network of networks) network.heal();
       }
-      if (several) for (const node of nodes) node.server.heal();
+      if (nodesOptions) for (const node of nodes) node.server.heal();
     },
   };
 }
@@ -176,16 +191,16 @@ async function startNodes(
   return Promise.all(
     names.map(async (name) => {
       const random = createRandom(seed, `clock ${name}`);
-      const rate = 1 + random.between(-MAX_DRIFT_EACH, MAX_DRIFT_EACH);
+      const rate = 1 + random.between(-MAX_DRIFT_PER_CLOCK, MAX_DRIFT_PER_CLOCK);
       const skewMs = random.between(0, MAX_SKEW_MS) * random.pick([-1, 0, 1]);
       return { name, server: await startServer(time, { skewMs, rate: sameRate ? 1 : rate }) };
     }),
   );
 }
 
-function fetchOver(urls: readonly string[], networks: readonly Network[]): typeof globalThis.fetch {
-  const [only] = networks as [Network];
-  if (networks.length === 1) return only.fetch;
+function createRoutingFetch(urls: readonly string[], networks: readonly Network[]): typeof globalThis.fetch {
+  const [firstNetwork] = networks as [Network];
+  if (networks.length === 1) return firstNetwork.fetch;
   return async (input, init) => {
     const { origin } = new URL(input instanceof Request ? input.url : input);
     const network = networks[urls.indexOf(origin)];
@@ -195,25 +210,27 @@ function fetchOver(urls: readonly string[], networks: readonly Network[]): typeo
 }
 
 /** These faults may break lock guarantees. Fewer runs include them, so most runs check every guarantee. */
-const SELDOM: ReadonlySet<FaultKind> = new Set(["lose-data", "failover", "step-server-clock"]);
+const RARE_FAULTS: ReadonlySet<FaultKind> = new Set(["lose-data", "failover", "step-server-clock"]);
 /**
  * With multiple servers, data loss and failover needn't be rare, because a quorum tolerates a server that loses its
  * data.
  */
-const SELDOM_FOR_NODES: ReadonlySet<FaultKind> = new Set(["step-server-clock"]);
+const RARE_NODE_FAULTS: ReadonlySet<FaultKind> = new Set(["step-server-clock"]);
 
-function mix(
+function chooseFaultRates(
   random: Random,
   faults: readonly FaultKind[],
-  seldom: ReadonlySet<FaultKind>,
-  every: boolean,
+  rareFaults: ReadonlySet<FaultKind>,
+  useAll: boolean,
 ): Map<FaultKind, number> {
-  const drawn = FAULT_KINDS.map((kind) => ({
+  const candidates = FAULT_KINDS.map((kind) => ({
     kind,
-    taken: random.chance(seldom.has(kind) ? 0.15 : 0.5) || every,
-    rate: random.magnitude(...RATES),
+    taken: random.chance(rareFaults.has(kind) ? 0.15 : 0.5) || useAll,
+    rate: random.magnitude(...FAULT_RATE_RANGE),
   }));
   return new Map(
-    drawn.filter(({ kind, taken }) => taken && faults.includes(kind)).map(({ kind, rate }) => [kind, rate]),
+    candidates
+      .filter(({ kind, taken }) => taken && faults.includes(kind))
+      .map(({ kind, rate }) => [kind, rate]),
   );
 }

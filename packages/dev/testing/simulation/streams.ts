@@ -1,10 +1,10 @@
 import type { Random } from "../random.ts";
-import type { Injector } from "./faults.ts";
+import type { FaultInjector } from "./faults.ts";
 import type { Machine } from "./machine.ts";
 import type { SimulatedServer } from "./server.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-export interface Ends {
+export interface NetworkContext {
   readonly client: string;
   /** Prefix for this connection's fault IDs. Stable across runs. */
   readonly link: string;
@@ -13,8 +13,8 @@ export interface Ends {
   readonly time: VirtualTime;
   readonly random: Random;
   /** Decides where scripts are stopped. It's separate from `random` so that other random choices aren't affected. */
-  readonly stops: Random;
-  readonly injector: Injector;
+  readonly scriptStopRandom: Random;
+  readonly injector: FaultInjector;
   /** Whether the client is in the server's data center, where round trips are much faster. */
   readonly near: boolean;
 }
@@ -38,17 +38,17 @@ export interface EventStream {
 /** @param onCancel - Called if the client stops reading. */
 export function openEventStream(channel: string, onCancel: () => void = () => {}): EventStream {
   const encoder = new TextEncoder();
-  let out: ReadableStreamDefaultController<Uint8Array> | undefined;
+  let streamController: ReadableStreamDefaultController<Uint8Array> | undefined;
   const body = new ReadableStream<Uint8Array>({
     start: (controller) => {
-      out = controller;
+      streamController = controller;
     },
     cancel: onCancel,
   });
-  const line = (data: string) => out?.enqueue(encoder.encode(`data: ${data}\n\n`));
+  const line = (data: string) => streamController?.enqueue(encoder.encode(`data: ${data}\n\n`));
   line(`subscribe,${channel},1`);
   const response = new Response(body, { headers: { "content-type": "text/event-stream" } });
-  return { response, line, fail: (error) => out?.error(error) };
+  return { response, line, fail: (error) => streamController?.error(error) };
 }
 
 interface Link {
@@ -56,30 +56,30 @@ interface Link {
   oneWayMs(): number;
 }
 
-const MAX_LATE_MS = 3000;
+const MAX_REPEAT_DELAY_MS = 3000;
 /** How long the server takes to detect a client disconnect. */
-const NOTICED_AFTER_MS = 30;
+const DISCONNECT_DETECTION_MS = 30;
 
-export function createStreams(ends: Ends, link: Link): Streams {
-  const { client, link: linkName, machine, server, time, random, injector } = ends;
+export function createStreams(context: NetworkContext, link: Link): Streams {
+  const { client, link: linkName, machine, server, time, random, injector } = context;
   const streams = new Set<Omit<Streams, "open">>();
-  let wakeUps = 0;
-  let unheardEnds = 0;
+  let wakeUpCount = 0;
+  let unnoticedDisconnects = 0;
 
   function open(channel: string, signal: AbortSignal | null): Promise<Response> {
     return new Promise((resolve, reject) => {
-      let opened: EventStream | undefined;
+      let eventStream: EventStream | undefined;
       let stalled = false;
-      let leave: (() => void) | undefined;
+      let unsubscribe: (() => void) | undefined;
       /**
        * The arrival time of the most recently sent data. Data sent later can't arrive earlier, because a connection
        * preserves order.
        */
       let lastArrival = 0;
-      const later = (afterMs: number, what: () => void) => {
+      const deliverAfter = (afterMs: number, callback: () => void) => {
         lastArrival = Math.max(lastArrival, time.nowMs + afterMs);
         time.at(lastArrival, () => {
-          if (link.reachable() && !stalled) machine.deliver(what);
+          if (link.reachable() && !stalled) machine.deliver(callback);
         });
       };
       const end = (error: unknown) => {
@@ -88,17 +88,20 @@ export function createStreams(ends: Ends, link: Link): Streams {
         drop();
         reject(error);
         try {
-          opened?.fail(error);
+          eventStream?.fail(error);
         } catch {}
-        opened = undefined;
+        eventStream = undefined;
       };
       const abort = () => end(signal?.reason);
-      const drop = () => void time.at(time.nowMs + NOTICED_AFTER_MS, () => leave?.());
+      const drop = () => void time.at(time.nowMs + DISCONNECT_DETECTION_MS, () => unsubscribe?.());
       const stream = {
         cut: () => {
           drop();
           // An unreachable client does not notice that the connection ended.
-          if (!link.reachable() && injector.inject("stall-stream", `${linkName}#${++unheardEnds}`, client))
+          if (
+            !link.reachable() &&
+            injector.inject("stall-stream", `${linkName}#${++unnoticedDisconnects}`, client)
+          )
             stalled = true;
           else {
             lastArrival = Math.max(lastArrival, time.nowMs);
@@ -113,41 +116,41 @@ export function createStreams(ends: Ends, link: Link): Streams {
           drop();
         },
       };
-      const line = (data: string) => opened?.line(data);
+      const writeLine = (data: string) => eventStream?.line(data);
 
       if (signal?.aborted) return reject(signal.reason);
       signal?.addEventListener("abort", abort, { once: true });
       streams.add(stream);
       time.at(time.nowMs + link.oneWayMs(), () => {
         if (!link.reachable() || signal?.aborted) return;
-        leave = server.subscribe(
+        unsubscribe = server.subscribe(
           channel,
-          (message) => wakeUp(`message,${channel},${message}`, line, later),
+          (message) => deliverWakeUp(`message,${channel},${message}`, writeLine, deliverAfter),
           stream.cut,
         );
-        if (!leave) return later(link.oneWayMs(), () => end(new TypeError("fetch failed")));
-        later(link.oneWayMs(), () => {
+        if (!unsubscribe) return deliverAfter(link.oneWayMs(), () => end(new TypeError("fetch failed")));
+        deliverAfter(link.oneWayMs(), () => {
           if (signal?.aborted) return;
-          opened = openEventStream(channel);
-          resolve(opened.response);
+          eventStream = openEventStream(channel);
+          resolve(eventStream.response);
         });
       });
     });
   }
 
-  function wakeUp(
+  function deliverWakeUp(
     data: string,
-    line: (data: string) => void,
-    later: (afterMs: number, what: () => void) => void,
+    writeLine: (data: string) => void,
+    deliverAfter: (afterMs: number, callback: () => void) => void,
   ): void {
-    const id = `${linkName}#${++wakeUps}`;
-    const [lose, repeat] = [random.between(0, 1), random.between(0, 1)];
-    const lateMs = random.magnitude(1, MAX_LATE_MS);
-    const thereMs = link.oneWayMs();
-    const lost = lose < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
-    if (!lost) later(thereMs, () => line(data));
-    if (repeat < injector.rate("repeat-wake-up") && injector.inject("repeat-wake-up", id, client))
-      time.at(time.nowMs + lateMs, () => later(thereMs, () => line(data)));
+    const id = `${linkName}#${++wakeUpCount}`;
+    const [lossRoll, repeatRoll] = [random.between(0, 1), random.between(0, 1)];
+    const repeatDelayMs = random.magnitude(1, MAX_REPEAT_DELAY_MS);
+    const latencyMs = link.oneWayMs();
+    const lost = lossRoll < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
+    if (!lost) deliverAfter(latencyMs, () => writeLine(data));
+    if (repeatRoll < injector.rate("repeat-wake-up") && injector.inject("repeat-wake-up", id, client))
+      time.at(time.nowMs + repeatDelayMs, () => deliverAfter(latencyMs, () => writeLine(data)));
   }
 
   return {

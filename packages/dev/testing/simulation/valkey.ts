@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { WASI } from "node:wasi";
 import { type Argument, encodeCommands, ReplyReader } from "../../gateway/engine/resp.ts";
-import { plainValue, type Reply } from "../../gateway/reply.ts";
-import { valkeyWasm } from "../node/valkey-wasm.ts";
+import { type Reply, toPlainValue } from "../../gateway/reply.ts";
+import { findValkeyWasm } from "../node/valkey-wasm.ts";
 
 const READABLE = 1;
 const WRITABLE = 2;
@@ -38,85 +38,87 @@ interface Socket {
   closed: boolean;
 }
 
-let compiled: Promise<WebAssembly.Module> | undefined;
+let modulePromise: Promise<WebAssembly.Module> | undefined;
 
 /**
  * Starts a server whose clock is `wallMs`, in milliseconds since the epoch (fractions represent microseconds). It uses
  * no disk or external randomness, so the same calls at the same times return the same replies.
  */
 export async function bootValkey(wallMs: () => number): Promise<Valkey> {
-  compiled ??= valkeyWasm()
+  modulePromise ??= findValkeyWasm()
     .then((folder) => readFile(join(folder, "build/valkey.wasm")))
     .then((bytes) => WebAssembly.compile(bytes));
-  const module = await compiled;
+  const module = await modulePromise;
   const wasi = new WASI({ version: "preview1", args: ["valkey-server"], env: {}, preopens: {} });
   const sockets = new Map<number, Socket>();
-  const accepting: number[] = [];
-  let listener = -1;
-  let next = FIRST_DESCRIPTOR;
+  const pendingAccepts: number[] = [];
+  let listenerDescriptor = -1;
+  let nextDescriptor = FIRST_DESCRIPTOR;
   let exports: Record<string, WebAssembly.ExportValue> = {};
-  let view = Buffer.alloc(0);
+  let memoryView = Buffer.alloc(0);
   /** WebAssembly memory replaces its buffer when it grows. */
   const memory = () => {
     const { buffer } = exports.memory as WebAssembly.Memory;
-    if (view.buffer !== buffer) view = Buffer.from(buffer);
-    return view;
+    if (memoryView.buffer !== buffer) memoryView = Buffer.from(buffer);
+    return memoryView;
   };
 
-  const readiness = (descriptor: number, wanted: number): number => {
-    if (descriptor === listener) return accepting.length > 0 ? wanted & READABLE : 0;
+  const readiness = (descriptor: number, interestMask: number): number => {
+    if (descriptor === listenerDescriptor) return pendingAccepts.length > 0 ? interestMask & READABLE : 0;
     const socket = sockets.get(descriptor);
     if (!socket) return 0;
-    return (socket.input.length > 0 || socket.closed ? wanted & READABLE : 0) | (wanted & WRITABLE);
+    return (
+      (socket.input.length > 0 || socket.closed ? interestMask & READABLE : 0) | (interestMask & WRITABLE)
+    );
   };
   const host = {
-    socket: () => next++,
+    socket: () => nextDescriptor++,
     listen: (descriptor: number) => {
-      listener = descriptor;
+      listenerDescriptor = descriptor;
       return 0;
     },
-    accept: () => accepting.shift() ?? -1,
-    read(descriptor: number, to: number, length: number) {
+    accept: () => pendingAccepts.shift() ?? -1,
+    read(descriptor: number, destPointer: number, length: number) {
       const socket = sockets.get(descriptor);
       if (!socket) return -1;
       const chunk = socket.input.shift();
       if (!chunk) return socket.closed ? 0 : -1;
       const count = Math.min(length, chunk.length);
-      chunk.copy(memory(), to, 0, count);
+      chunk.copy(memory(), destPointer, 0, count);
       if (count < chunk.length) socket.input.unshift(chunk.subarray(count));
       return count;
     },
-    write(descriptor: number, from: number, length: number) {
+    write(descriptor: number, sourcePointer: number, length: number) {
       const socket = sockets.get(descriptor);
       if (!socket) return -1;
-      socket.output.push(Buffer.from(memory().subarray(from, from + length)));
+      socket.output.push(Buffer.from(memory().subarray(sourcePointer, sourcePointer + length)));
       return length;
     },
     close: (descriptor: number) => void sockets.delete(descriptor),
-    poll(interest: number, count: number, fired: number, most: number) {
+    poll(interestPointer: number, count: number, firedPointer: number, maxEvents: number) {
       const bytes = memory();
-      let ready = 0;
-      for (let i = 0; i < count && ready < most; i++) {
-        const descriptor = bytes.readInt32LE(interest + i * 8);
-        const mask = readiness(descriptor, bytes.readInt32LE(interest + i * 8 + 4));
+      let readyCount = 0;
+      for (let i = 0; i < count && readyCount < maxEvents; i++) {
+        const descriptor = bytes.readInt32LE(interestPointer + i * 8);
+        const mask = readiness(descriptor, bytes.readInt32LE(interestPointer + i * 8 + 4));
         if (mask === 0) continue;
-        bytes.writeInt32LE(descriptor, fired + ready * 8);
-        bytes.writeInt32LE(mask, fired + ready * 8 + 4);
-        ready++;
+        bytes.writeInt32LE(descriptor, firedPointer + readyCount * 8);
+        bytes.writeInt32LE(mask, firedPointer + readyCount * 8 + 4);
+        readyCount++;
       }
-      return ready;
+      return readyCount;
     },
   };
   /** Discards the server's log and reports that all of it was written. */
-  const fd_write = (_descriptor: number, pieces: number, count: number, written: number) => {
+  const fd_write = (_descriptor: number, iovecsPointer: number, count: number, writtenPointer: number) => {
     const bytes = memory();
     let length = 0;
-    for (let i = 0; i < count; i++) length += bytes.readUInt32LE(pieces + i * 8 + 4);
-    bytes.writeUInt32LE(length, written);
+    for (let i = 0; i < count; i++) length += bytes.readUInt32LE(iovecsPointer + i * 8 + 4);
+    bytes.writeUInt32LE(length, writtenPointer);
     return 0;
   };
-  const clock_time_get = (_clock: number, _precision: bigint, to: number) => {
-    memory().writeBigUInt64LE(BigInt(Math.floor(wallMs() * 1000)) * 1000n, to);
+  const clock_time_get = (_clock: number, _precision: bigint, destPointer: number) => {
+    memory().writeBigUInt64LE(BigInt(Math.floor(wallMs() * 1000)) * 1000n, destPointer);
     return 0;
   };
 
@@ -131,8 +133,8 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   (exports.rk_boot as (standalone: number) => void)(1);
   const step = exports.rk_step as () => void;
 
-  let runs = 0;
-  let runIdAt: number | undefined;
+  let restartCount = 0;
+  let runIdOffset: number | undefined;
   function runId(): string {
     const connection = connect();
     const [, id] = /^run_id:(\w+)/m.exec(String(connection.call("INFO", "server"))) ?? [];
@@ -144,30 +146,30 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   return {
     connect,
     renewRunId() {
-      const before = runId();
-      const renewed = String(++runs).padStart(RUN_ID_LENGTH, "0");
+      const oldRunId = runId();
+      const newRunId = String(++restartCount).padStart(RUN_ID_LENGTH, "0");
       // Overwrite the run ID in the server's memory. Copies also appear in buffers and on the stack, so try each match
       // until INFO reports the new ID.
-      for (let at = runIdAt ?? memory().indexOf(before, 0, "latin1"); ; ) {
-        if (at < 0) throw new Error("the server's run id was not found in its memory");
-        memory().write(renewed, at, "latin1");
-        runIdAt = at;
-        if (runId() === renewed) return;
-        memory().write(before, at, "latin1");
-        at = memory().indexOf(before, at + 1, "latin1");
+      for (let offset = runIdOffset ?? memory().indexOf(oldRunId, 0, "latin1"); ; ) {
+        if (offset < 0) throw new Error("the server's run id was not found in its memory");
+        memory().write(newRunId, offset, "latin1");
+        runIdOffset = offset;
+        if (runId() === newRunId) return;
+        memory().write(oldRunId, offset, "latin1");
+        offset = memory().indexOf(oldRunId, offset + 1, "latin1");
       }
     },
   };
 
   function connect(): ValkeyConnection {
-    const descriptor = next++;
+    const descriptor = nextDescriptor++;
     const socket: Socket = { input: [], output: [], closed: false };
     sockets.set(descriptor, socket);
-    accepting.push(descriptor);
+    pendingAccepts.push(descriptor);
     step();
     const replies: Reply[] = [];
     const reader = new ReplyReader((reply) => void replies.push(reply));
-    const arrived = (): Reply[] => {
+    const drainReplies = (): Reply[] => {
       for (const chunk of socket.output.splice(0)) reader.read(chunk);
       return replies.splice(0);
     };
@@ -177,20 +179,20 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       socket.input.push(encodeCommands(commands));
       // The server's first pass runs the commands. Its second pass writes the replies and published messages.
       step();
-      const all: Reply[] = [];
+      const received: Reply[] = [];
       for (let pass = 0; pass < MAX_PASSES; pass++) {
         step();
-        all.push(...arrived());
-        if (all.length === commands.length) return all;
+        received.push(...drainReplies());
+        if (received.length === commands.length) return received;
       }
-      throw new Error(`no reply to ${commands[all.length]?.[0]}`);
+      throw new Error(`no reply to ${commands[received.length]?.[0]}`);
     };
-    const plain = (all: readonly Reply[]) => all.map(plainValue) as ServerReply[];
+    const toPlainValues = (received: readonly Reply[]) => received.map(toPlainValue) as ServerReply[];
     return {
-      call: (...args) => plain(send([args]))[0] as ServerReply,
-      calls: (commands) => plain(send(commands)),
+      call: (...args) => toPlainValues(send([args]))[0] as ServerReply,
+      calls: (commands) => toPlainValues(send(commands)),
       send: (args) => send([args])[0] as Reply,
-      pushed: () => plain(arrived()),
+      pushed: () => toPlainValues(drainReplies()),
       close() {
         socket.closed = true;
         step();

@@ -15,11 +15,11 @@ export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {
  * promises settle after each one. This avoids a full loop iteration per simulated event, which would take longer than
  * the event itself.
  */
-const TURNS = 50;
+const IMMEDIATES_PER_LOOP = 50;
 
 export function createVirtualTime(): VirtualTime {
   const timeline = createTimeline();
-  let unsettled = false;
+  let hasPendingPromises = false;
 
   const time: VirtualTime = {
     get nowMs() {
@@ -30,24 +30,24 @@ export function createVirtualTime(): VirtualTime {
     },
     at: timeline.at,
     entered() {
-      unsettled = true;
+      hasPendingPromises = true;
     },
     runUntil: (done) =>
       new Promise((resolve, reject) => {
-        let over = false;
-        const turn = () => {
-          if (over) return;
+        let isFinished = false;
+        const step = () => {
+          if (isFinished) return;
           try {
-            over = !goOn(done);
+            isFinished = !runEvents(done);
           } catch (error) {
-            over = true;
+            isFinished = true;
             reject(error);
           }
-          if (over) resolve();
-          else setImmediate(turn);
+          if (isFinished) resolve();
+          else setImmediate(step);
         };
         // Wait for promises that were created before the simulated time started.
-        for (let i = 0; i < TURNS; i++) setImmediate(turn);
+        for (let i = 0; i < IMMEDIATES_PER_LOOP; i++) setImmediate(step);
       }),
     advance(ms, done = () => false) {
       const endMs = time.nowMs + ms;
@@ -58,9 +58,9 @@ export function createVirtualTime(): VirtualTime {
   return time;
 
   /** Runs events until promises need to settle. Returns false when finished. */
-  function goOn(done: () => boolean): boolean {
-    unsettled = false;
-    while (!done() && timeline.next()) if (unsettled) return true;
+  function runEvents(done: () => boolean): boolean {
+    hasPendingPromises = false;
+    while (!done() && timeline.next()) if (hasPendingPromises) return true;
     return false;
   }
 }

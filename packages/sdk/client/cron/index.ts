@@ -9,9 +9,9 @@ import type {
 } from "../../cron/index.ts";
 import type { Client } from "../client.ts";
 import { clientInternals } from "../internals.ts";
-import { fits, pagePath, segment } from "../transport/requests.ts";
+import { fitsInRequest, pagePath, pathSegment } from "../transport/requests.ts";
 import type { ServiceResponse } from "../transport/transport.ts";
-import { beginAtAnyService, finishAtAnyService } from "./legacy.ts";
+import { beginWithFallback, finishWithFallback } from "./legacy.ts";
 
 /**
  * Returns job state commands backed by the lock service, for `createCronOver` and `createOnceOver`, so cron handlers
@@ -37,32 +37,32 @@ export function cronCommands(client: Client): CronCommands {
   const { transport, subscribe } = internals;
   return {
     subscribe,
-    begin(ask, options) {
+    begin(request, options) {
       const send = (body: BeginAsk) =>
-        transport.call({ path: "v1/tasks/begin", body }, options, readState<BeginReply>(BEGUN));
-      return beginAtAnyService(ask, send);
+        transport.call({ path: "v1/tasks/begin", body }, options, readState<BeginReply>(BEGIN_STATES));
+      return beginWithFallback(request, send);
     },
-    async finish(ask, options) {
+    async finish(request, options) {
       const send = (body: FinishAsk) =>
-        transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISHED));
+        transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISH_STATES));
       // The caller handles this error by reporting success without the result.
-      if (ask.result !== null && !fits(ask))
+      if (request.result !== null && !fitsInRequest(request))
         throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
           reason: "too-large",
         });
-      return finishAtAnyService(ask, send);
+      return finishWithFallback(request, send);
     },
-    look: (ask, options) =>
-      transport.call({ path: "v1/tasks/look", body: ask }, options, (answer) => {
-        const { records } = answer.body;
-        const isValid = Array.isArray(records) && records.length === ask.tasks.length;
-        return isValid ? readTimed(answer) : undefined;
+    look: (request, options) =>
+      transport.call({ path: "v1/tasks/look", body: request }, options, (response) => {
+        const { records } = response.body;
+        const isValid = Array.isArray(records) && records.length === request.tasks.length;
+        return isValid ? readTimestampedBody(response) : undefined;
       }),
     history: ({ job, limit }, options) =>
       transport.call(
-        { method: "GET", path: `v1/jobs/${segment("job", job)}?limit=${limit}` },
+        { method: "GET", path: `v1/jobs/${pathSegment("job", job)}?limit=${limit}` },
         options,
-        (answer) => (Array.isArray(answer.body.runs) ? readTimed(answer) : undefined),
+        (response) => (Array.isArray(response.body.runs) ? readTimestampedBody(response) : undefined),
       ),
     jobs: (query, options) =>
       transport.call({ method: "GET", path: pagePath("v1/jobs", query) }, options, ({ body }) =>
@@ -70,24 +70,24 @@ export function cronCommands(client: Client): CronCommands {
       ),
     reopen: ({ job, occurrence, force }, options) =>
       transport.call(
-        { path: `v1/jobs/${segment("job", job)}/again`, body: { occurrence, ...(force && { force }) } },
+        { path: `v1/jobs/${pathSegment("job", job)}/again`, body: { occurrence, ...(force && { force }) } },
         options,
-        ({ body }) => REOPENED.find((state) => state === body.state),
+        ({ body }) => REOPEN_STATES.find((state) => state === body.state),
       ),
     removeJob: ({ job }, options) =>
-      transport.call({ method: "DELETE", path: `v1/jobs/${segment("job", job)}` }, options, ({ body }) =>
+      transport.call({ method: "DELETE", path: `v1/jobs/${pathSegment("job", job)}` }, options, ({ body }) =>
         typeof body.removed === "boolean" ? body.removed : undefined,
       ),
-    forget: (ask, options) =>
-      transport.call({ path: "v1/tasks/forget", body: ask }, options, ({ body }) =>
+    forget: (request, options) =>
+      transport.call({ path: "v1/tasks/forget", body: request }, options, ({ body }) =>
         typeof body.forgotten === "boolean" ? body.forgotten : undefined,
       ),
   };
 }
 
-const REOPENED: readonly Reopened[] = ["reopened", "succeeded", "running", "unknown"];
+const REOPEN_STATES: readonly Reopened[] = ["reopened", "succeeded", "running", "unknown"];
 
-const BEGUN: ReadonlySet<BeginReply["state"]> = new Set([
+const BEGIN_STATES: ReadonlySet<BeginReply["state"]> = new Set([
   "began",
   "succeeded",
   "running",
@@ -97,17 +97,17 @@ const BEGUN: ReadonlySet<BeginReply["state"]> = new Set([
   "stale",
   "mismatch",
 ]);
-const FINISHED: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "stale"]);
+const FINISH_STATES: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "stale"]);
 
 /**
  * Accepts only known states, so the job doesn't run if a newer service returns a state that this client doesn't know.
  */
 function readState<Reply extends { readonly state: string }>(states: ReadonlySet<Reply["state"]>) {
-  return (answer: ServiceResponse): Reply | undefined =>
-    states.has(answer.body.state as Reply["state"]) ? readTimed(answer) : undefined;
+  return (response: ServiceResponse): Reply | undefined =>
+    states.has(response.body.state as Reply["state"]) ? readTimestampedBody(response) : undefined;
 }
 
 /** Returns the body if it has a valid timestamp. A proxy's response might not. */
-function readTimed<Reply>({ body }: ServiceResponse): Reply | undefined {
+function readTimestampedBody<Reply>({ body }: ServiceResponse): Reply | undefined {
   return Number.isSafeInteger(body.now) ? (body as Reply) : undefined;
 }

@@ -8,12 +8,12 @@ import { TASK_LIMITS } from "../../runs/validate.ts";
  * If the service rejects the request, retries without `missedAfterMs`. Dropping that field is safe because it only
  * affects the job's status. The platform adapters set it by default.
  */
-export function beginAtAnyService(
-  ask: BeginAsk,
-  send: (ask: BeginAsk) => Promise<BeginReply>,
+export function beginWithFallback(
+  request: BeginAsk,
+  send: (request: BeginAsk) => Promise<BeginReply>,
 ): Promise<BeginReply> {
-  const { missedAfterMs, ...plain } = ask;
-  return send(ask).catch(ifRefused(missedAfterMs !== undefined, () => send(plain)));
+  const { missedAfterMs, ...legacyRequest } = request;
+  return send(request).catch(fallbackOnRejection(missedAfterMs !== undefined, () => send(legacyRequest)));
 }
 
 /**
@@ -21,20 +21,20 @@ export function beginAtAnyService(
  * reject `resultTypes`, so the last retry omits it. Recording success matters more than either field, because the job
  * runs again if its success isn't recorded.
  */
-export function finishAtAnyService(
-  ask: FinishAsk,
-  send: (ask: FinishAsk) => Promise<FinishReply>,
+export function finishWithFallback(
+  request: FinishAsk,
+  send: (request: FinishAsk) => Promise<FinishReply>,
 ): Promise<FinishReply> {
-  const { resultTypes, ...plain } = ask;
-  const keepForMs = Math.max(ask.keepForMs, TASK_LIMITS.keepForMs.min);
-  return send(ask)
-    .catch(ifRefused(keepForMs !== ask.keepForMs, () => send({ ...ask, keepForMs })))
-    .catch(ifRefused(resultTypes !== undefined, () => send({ ...plain, keepForMs })));
+  const { resultTypes, ...legacyRequest } = request;
+  const keepForMs = Math.max(request.keepForMs, TASK_LIMITS.keepForMs.min);
+  return send(request)
+    .catch(fallbackOnRejection(keepForMs !== request.keepForMs, () => send({ ...request, keepForMs })))
+    .catch(fallbackOnRejection(resultTypes !== undefined, () => send({ ...legacyRequest, keepForMs })));
 }
 
-function ifRefused<Reply>(differs: boolean, sendOther: () => Promise<Reply>) {
+function fallbackOnRejection<Reply>(hasFallback: boolean, sendFallback: () => Promise<Reply>) {
   return (error: unknown): Promise<Reply> => {
-    if (differs && hasCode(error, "invalid-argument")) return sendOther();
+    if (hasFallback && hasCode(error, "invalid-argument")) return sendFallback();
     throw error;
   };
 }

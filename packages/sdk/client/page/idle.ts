@@ -21,39 +21,43 @@ export interface IdleOptions {
 const ACTIVITY_EVENTS = ["keydown", "input", "pointerdown", "pointermove", "wheel"];
 const MAX_SAVE_MS = 30_000;
 /** Timers pause during system sleep, so check the clocks at least this often. */
-const CHECK_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
 export function checkIdleOptions({ idleMs, onIdle }: IdleOptions): void {
   if (idleMs !== undefined) checkMs("idleMs", idleMs, 1000, MAX_WAIT_MS);
   if (onIdle !== undefined && typeof onIdle !== "function") throw invalid("onIdle must be a function.");
 }
 
-interface IdleSteps {
+interface IdleCallbacks {
   /** Whether to treat the user as active even without input. */
-  isExcused?(): boolean;
+  countsAsActive?(): boolean;
   save(): unknown;
-  letGo(): void;
+  release(): void;
 }
 
 /** Returns a cancel function. */
-export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo }: IdleSteps): () => void {
-  let activeAt = instant(clock);
+export function whenIdle(
+  clock: Clock,
+  idleMs: number,
+  { countsAsActive, save, release }: IdleCallbacks,
+): () => void {
+  let lastActiveAt = instant(clock);
   let timer: unknown;
   let isStopped = false;
   const onActivity = () => {
-    activeAt = instant(clock);
+    lastActiveAt = instant(clock);
   };
-  const isIdle = () => elapsedMs(clock, activeAt) >= idleMs;
+  const isIdle = () => elapsedMs(clock, lastActiveAt) >= idleMs;
 
   async function check(): Promise<void> {
-    if (isExcused?.()) onActivity();
-    const idleSince = isIdle() && activeAt;
-    if (idleSince) await raceTimeout(clock, MAX_SAVE_MS, reportingErrors(save), undefined);
+    if (countsAsActive?.()) onActivity();
+    const idleSince = isIdle() && lastActiveAt;
+    if (idleSince) await raceTimeout(clock, MAX_SAVE_MS, runAndReportErrors(save), undefined);
     if (isStopped) return;
-    if (idleSince === activeAt) {
+    if (idleSince === lastActiveAt) {
       stop();
-      letGo();
-    } else timer = clock.setTimeout(check, CHECK_MS);
+      release();
+    } else timer = clock.setTimeout(check, CHECK_INTERVAL_MS);
   }
 
   function stop(): void {
@@ -64,12 +68,12 @@ export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo 
 
   for (const type of ACTIVITY_EVENTS)
     globalThis.addEventListener?.(type, onActivity, { capture: true, passive: true });
-  timer = clock.setTimeout(check, CHECK_MS);
+  timer = clock.setTimeout(check, CHECK_INTERVAL_MS);
   return stop;
 }
 
 /** Nothing handles errors from `fn`, so report them like event listener errors. */
-async function reportingErrors(fn: () => unknown): Promise<void> {
+async function runAndReportErrors(fn: () => unknown): Promise<void> {
   try {
     await fn();
   } catch (error) {

@@ -2,17 +2,17 @@ import { type Clock, systemClock } from "../../core/clock.ts";
 import { pageWorker } from "./page-worker.ts";
 
 /** If a worker's report takes at least this long to arrive, assume that the page was blocked. */
-const HELD_UP_MS = 250;
+const BLOCKED_THRESHOLD_MS = 250;
 
 export const pageClock: Clock = {
   now: () => systemClock.now(),
   wall: () => systemClock.wall(),
   randomBytes: (length) => systemClock.randomBytes(length),
-  setTimeout: (fn, ms) => (pageWorker().isRunning ? workerTimer(fn, ms) : ownTimer(fn, ms)),
+  setTimeout: (fn, ms) => (pageWorker().isRunning ? workerTimer(fn, ms) : nativeTimer(fn, ms)),
   clearTimeout: (cancel) => (cancel as (() => void) | undefined)?.(),
 };
 
-function ownTimer(fn: () => void, ms: number): () => void {
+function nativeTimer(fn: () => void, ms: number): () => void {
   const handle = systemClock.setTimeout(fn, ms);
   return () => systemClock.clearTimeout(handle);
 }
@@ -27,10 +27,10 @@ function workerTimer(fn: () => void, ms: number): () => void {
     cancel();
     fn();
   };
-  let cancel = pageWorker().order({ afterMs: ms }, ({ postedAt }) => {
-    if (Date.now() - postedAt < HELD_UP_MS) return fire();
+  let cancel = pageWorker().schedule({ afterMs: ms }, ({ postedAt }) => {
+    if (Date.now() - postedAt < BLOCKED_THRESHOLD_MS) return fire();
     cancel();
-    cancel = pageWorker().order({ afterMs: 0 }, fire);
+    cancel = pageWorker().schedule({ afterMs: 0 }, fire);
   });
   return () => cancel();
 }

@@ -13,22 +13,22 @@ export interface PageListener {
  * When Firefox closes a tab, it interrupts the running script once, at an arbitrary point, and skips `finally` blocks.
  * Later listeners still run, so a second listener retries if the first didn't finish.
  */
-export function followPage({ onHide, onShow }: PageListener): () => void {
+export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void {
   let hasFinished = false;
-  const first = (event: PageTransitionEvent) => {
+  const primaryListener = (event: PageTransitionEvent) => {
     onHide(event);
     hasFinished = true;
   };
-  const second = (event: PageTransitionEvent) => {
+  const backupListener = (event: PageTransitionEvent) => {
     if (!hasFinished) onHide(event);
     hasFinished = false;
   };
-  addEventListener("pagehide", first);
-  addEventListener("pagehide", second);
+  addEventListener("pagehide", primaryListener);
+  addEventListener("pagehide", backupListener);
   addEventListener("pageshow", onShow);
   return () => {
-    removeEventListener("pagehide", first);
-    removeEventListener("pagehide", second);
+    removeEventListener("pagehide", primaryListener);
+    removeEventListener("pagehide", backupListener);
     removeEventListener("pageshow", onShow);
   };
 }

@@ -1,4 +1,4 @@
-export interface Order {
+export interface WorkerTask {
   /** Delay before the first report. */
   readonly afterMs: number;
   /** A request to send before each report, repeated every `everyMs` for `forMs`. */
@@ -10,7 +10,7 @@ export interface Order {
   };
 }
 
-export interface Report {
+export interface WorkerReport {
   /** Wall-clock time. */
   readonly postedAt: number;
   /**
@@ -25,7 +25,7 @@ export interface Report {
  * The worker's source is a string so that bundlers don't need a second file, and so that compilers can't insert calls
  * to helpers that don't exist in the worker.
  */
-const PROGRAM = `
+const WORKER_SOURCE = `
 const timers = new Map();
 const report = (fields) => postMessage({ postedAt: Date.now(), ...fields });
 onmessage = ({ data: { id, afterMs, repeat } }) => {
@@ -54,13 +54,13 @@ export class PageWorker {
   /** False until the worker starts. Stays false if the page's Content-Security-Policy blocks it. */
   isRunning = false;
   #worker: Worker | undefined;
-  readonly #listeners = new Map<number, (report: Report) => void>();
+  readonly #listeners = new Map<number, (report: WorkerReport) => void>();
   #lastId = 0;
 
   constructor() {
     try {
-      this.#worker = new Worker(URL.createObjectURL(new Blob([PROGRAM], { type: "text/javascript" })));
-      this.#worker.onmessage = ({ data }: MessageEvent<Report & { readonly id: number }>) => {
+      this.#worker = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: "text/javascript" })));
+      this.#worker.onmessage = ({ data }: MessageEvent<WorkerReport & { readonly id: number }>) => {
         this.isRunning = true;
         this.#listeners.get(data.id)?.(data);
       };
@@ -70,10 +70,10 @@ export class PageWorker {
   }
 
   /** Returns a cancel function, which must be called even after the last report. */
-  order(order: Order, onReport: (report: Report) => void): () => void {
+  schedule(task: WorkerTask, onReport: (report: WorkerReport) => void): () => void {
     const id = ++this.#lastId;
     this.#listeners.set(id, onReport);
-    this.#worker?.postMessage({ id, ...order });
+    this.#worker?.postMessage({ id, ...task });
     return () => {
       if (this.#listeners.delete(id)) this.#worker?.postMessage({ id });
     };

@@ -6,54 +6,54 @@ import type { RunOptions } from "../../core/store/store.ts";
  * If the user really left, the page is frozen or gone this long after `pagehide`. So if a timer with this delay fires,
  * the page is still in use.
  */
-const LEAVING_MS = 3000;
+const MAX_PAUSE_MS = 3000;
 
 /**
  * A period after `pagehide` during which the client doesn't request locks. The page keeps running briefly after that
  * event, and nothing would release a lease or queue entry acquired then. The period ends on `pageshow`, or after
- * `LEAVING_MS`, because `pageshow` may never fire.
+ * `MAX_PAUSE_MS`, because `pageshow` may never fire.
  *
  * Uses native timers, which stop while the page is frozen.
  */
-export class Absence {
-  #over: Promise<true> | undefined;
+export class PagehidePause {
+  #ended: Promise<true> | undefined;
   #resolve = (_: true) => {};
   #timer: unknown;
 
-  get isOn(): boolean {
-    return this.#over !== undefined;
+  get isActive(): boolean {
+    return this.#ended !== undefined;
   }
 
   begin(): void {
     systemClock.clearTimeout(this.#timer);
-    this.#timer = backgroundTimer(systemClock, () => this.end(), LEAVING_MS);
-    this.#over ??= new Promise((resolve) => {
+    this.#timer = backgroundTimer(systemClock, () => this.end(), MAX_PAUSE_MS);
+    this.#ended ??= new Promise((resolve) => {
       this.#resolve = resolve;
     });
   }
 
   end(): void {
     systemClock.clearTimeout(this.#timer);
-    this.#over = undefined;
+    this.#ended = undefined;
     this.#resolve(true);
   }
 
   /**
    * Waits for the absence to end, within the request's time limits.
    *
-   * @param waits - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
+   * @param willWait - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
    * this wait. Otherwise, only `budgetMs` does.
    * @throws HoldfastError `unavailable` on timeout, `invalid-argument` in a removed frame, or the signal's abort
    * reason.
    */
-  async wait(options: RunOptions, waits: boolean): Promise<void> {
+  async wait(options: RunOptions, willWait: boolean): Promise<void> {
     // Another page can still call the client of a removed frame. That frame's timers never fire, so throw instead of
     // waiting forever.
     if (globalThis.document?.defaultView === null)
       throw invalid("this client's frame was removed. Create a client in the calling page.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
-    const limitMs = waits ? Math.min(patienceMs, budgetMs) : budgetMs;
-    if (!(await raceTimeout(systemClock, limitMs, this.#over, signal)))
+    const limitMs = willWait ? Math.min(patienceMs, budgetMs) : budgetMs;
+    if (!(await raceTimeout(systemClock, limitMs, this.#ended, signal)))
       throw new HoldfastError("unavailable", "the user left the page, so the lock wasn't requested.");
   }
 }

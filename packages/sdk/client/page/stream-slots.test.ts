@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { inSlot } from "./stream-slots.ts";
+import { withStreamSlot } from "./stream-slots.ts";
 
 // Node also has Web Locks. Each call simulates a tab; test/client/browser uses real tabs but lacks HTTP/2.
 
@@ -34,7 +34,7 @@ async function openTen(giveUp = () => {}): Promise<number> {
         decided();
         return new Promise<void>((ended) => ending.signal.addEventListener("abort", () => ended()));
       };
-      tabs.push(inSlot(SERVICE, stream, giveUp).then(decided));
+      tabs.push(withStreamSlot(SERVICE, stream, giveUp).then(decided));
     });
   return streams;
 }

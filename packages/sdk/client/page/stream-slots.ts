@@ -19,10 +19,10 @@ function browserLocks(): LockManager | undefined {
 }
 
 /** True while the page is unloading or in the back/forward cache. */
-let isLeft = false;
+let hasLeftPage = false;
 
 function recordPageTransition({ type }: Event): void {
-  isLeft = type === "pagehide";
+  hasLeftPage = type === "pagehide";
 }
 
 const isHidden = () => globalThis.document?.visibilityState === "hidden";
@@ -30,9 +30,13 @@ const isHidden = () => globalThis.document?.visibilityState === "hidden";
 /**
  * Resolves immediately if no slot is free.
  *
- * @param giveUp - Must end the stream. Called if the tab becomes hidden while using a slot for visible tabs.
+ * @param stopStream - Must end the stream. Called if the tab becomes hidden while using a slot for visible tabs.
  */
-export async function inSlot(url: string, stream: () => Promise<void>, giveUp: () => void): Promise<void> {
+export async function withStreamSlot(
+  url: string,
+  stream: () => Promise<void>,
+  stopStream: () => void,
+): Promise<void> {
   if (!needsSlot(url)) return stream();
   // Adding the same listener again has no effect.
   for (const type of ["pagehide", "pageshow"]) addEventListener(type, recordPageTransition, true);
@@ -40,17 +44,19 @@ export async function inSlot(url: string, stream: () => Promise<void>, giveUp: (
   for (const slot of isHidden() ? SLOTS.slice(0, 1) : [...SLOTS].reverse()) {
     // Don't request a lock after `pagehide`. Its callback would run in the back/forward cache, and Chromium would
     // discard the page.
-    if (isLeft) return;
+    if (hasLeftPage) return;
     const onVisibilityChange = () => {
-      if (slot > 0 && isHidden()) giveUp();
+      if (slot > 0 && isHidden()) stopStream();
     };
-    const use = async (lock: Lock | null) => {
+    const runWithLock = async (lock: Lock | null) => {
       if (!lock || (slot > 0 && isHidden())) return false;
       addEventListener("visibilitychange", onVisibilityChange);
       await stream().finally(() => removeEventListener("visibilitychange", onVisibilityChange));
       return true;
     };
-    if (await browserLocks()?.request(`holdfast:stream:${slot}:${origin}`, { ifAvailable: true }, use))
+    if (
+      await browserLocks()?.request(`holdfast:stream:${slot}:${origin}`, { ifAvailable: true }, runWithLock)
+    )
       return;
   }
 }

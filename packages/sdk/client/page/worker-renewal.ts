@@ -7,42 +7,42 @@ import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./page-worker.ts";
 
 /** Interval between the page's heartbeats to the worker. */
-const BEAT_MS = 1000;
+const HEARTBEAT_MS = 1000;
 /** The worker renews only after the page has been silent for this long. */
-const SILENT_MS = 2000;
+const HEARTBEAT_TIMEOUT_MS = 2000;
 /** The worker stops renewing after this long, because a page that's still blocked may be permanently hung. */
-const MAX_STAND_IN_MS = 600_000;
+const MAX_WORKER_RENEWAL_MS = 600_000;
 const TRIES_PER_LEASE = 6;
 
 /** The first events to fire after a page freeze or system sleep. */
-const WAKING_EVENTS = ["resume", "visibilitychange", "keydown", "pointerdown"];
+const RESUME_EVENTS = ["resume", "visibilitychange", "keydown", "pointerdown"];
 
 /** Lets the worker renew leases while the page is blocked, such as by a dialog or long computation. */
-export interface StandIn {
+export interface WorkerRenewal {
   /** Call this when the page begins to renew a lease. */
-  cover(lease: LeaseState): void;
+  track(lease: LeaseState): void;
   /** Resolves once the page has processed the worker's renewals so far. */
-  caughtUp(): Promise<void>;
+  flush(): Promise<void>;
 }
 
-export function createStandIn(transport: Transport): StandIn {
+export function createWorkerRenewal(transport: Transport): WorkerRenewal {
   return {
-    cover(lease) {
-      let cancelOrder = () => {};
+    track(lease) {
+      let cancelRenewals = () => {};
       let timer: unknown;
-      const beat = () => {
-        cancelOrder();
-        cancelOrder = orderRenewals(transport, lease);
-        timer = pageClock.setTimeout(beat, BEAT_MS);
+      const heartbeat = () => {
+        cancelRenewals();
+        cancelRenewals = scheduleRenewals(transport, lease);
+        timer = pageClock.setTimeout(heartbeat, HEARTBEAT_MS);
       };
-      beat();
+      heartbeat();
       lease.onEnd(() => {
-        cancelOrder();
+        cancelRenewals();
         pageClock.clearTimeout(timer);
       });
-      checkOnWaking(lease);
+      checkExpiryOnResume(lease);
     },
-    async caughtUp() {
+    async flush() {
       if (pageWorker().isRunning) await sleep(pageClock, 0);
     },
   };
@@ -52,25 +52,25 @@ export function createStandIn(transport: Transport): StandIn {
  * Tells the worker how to renew the lease if the page stops sending heartbeats. Returns a cancel function, which the
  * next heartbeat calls.
  */
-function orderRenewals(transport: Transport, lease: LeaseState): () => void {
+function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
   const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
-  const [first, ...further] = extensions(rows);
+  const [first, ...extraBatches] = extensions(rows);
   const request = first && transport.prepare(first.call);
-  if (!request || further.length > 0 || !lease.isConfirmed) return () => {};
+  if (!request || extraBatches.length > 0 || !lease.isConfirmed) return () => {};
 
-  const orderedAt = instant(pageClock);
+  const scheduledAt = instant(pageClock);
   const holdLeftMs = lease.maxHold ? msUntil(pageClock, lease.maxHold.deadline) : Number.POSITIVE_INFINITY;
-  const afterMs = Math.max(lease.leftMs() - ttlMs / 2, SILENT_MS);
-  const forMs = Math.min(holdLeftMs - ttlMs, MAX_STAND_IN_MS);
-  const repeat = { ...request, everyMs: Math.max(ttlMs / TRIES_PER_LEASE, BEAT_MS), forMs };
-  return pageWorker().order({ afterMs, repeat }, ({ sentAfterMs = 0, body = {} }) => {
+  const afterMs = Math.max(lease.leftMs() - ttlMs / 2, HEARTBEAT_TIMEOUT_MS);
+  const forMs = Math.min(holdLeftMs - ttlMs, MAX_WORKER_RENEWAL_MS);
+  const repeat = { ...request, everyMs: Math.max(ttlMs / TRIES_PER_LEASE, HEARTBEAT_MS), forMs };
+  return pageWorker().schedule({ afterMs, repeat }, ({ sentAfterMs = 0, body = {} }) => {
     const remaining = readRemaining({ status: 200, body }, rows.length);
     if (!remaining) return;
     const remainingMs = Math.min(...remaining);
-    // Estimate when the worker sent the renewal. The worker received the order after `orderedAt`, so the estimate is
+    // Estimate when the worker sent the renewal. The worker received the order after `scheduledAt`, so the estimate is
     // never later than the actual send time.
-    const sentAt = { now: orderedAt.now + sentAfterMs, wall: orderedAt.wall + sentAfterMs };
+    const sentAt = { now: scheduledAt.now + sentAfterMs, wall: scheduledAt.wall + sentAfterMs };
     if (remainingMs > 0) lease.recordRenewal(sentAt, remainingMs);
     else if (!lease.isReleasing)
       lease.lose(sentAt.now < lease.deadline.from.now + lease.deadline.ms ? "taken" : "expired");
@@ -81,15 +81,15 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
  * When the page wakes from a freeze or system sleep, marks the lease as lost if it has expired. This happens before the
  * page's own event listeners run.
  */
-function checkOnWaking(lease: LeaseState): void {
+function checkExpiryOnResume(lease: LeaseState): void {
   const check = ({ type }: Event) => {
     // Skip the check when the user leaves the tab. Leaving dismisses any open dialog. The worker may have renewed the
     // lease during that dialog, and the page may not have received those renewals yet.
     const isLeaving = type === "visibilitychange" && document.visibilityState === "hidden";
     if (!isLeaving) lease.expireIfDue();
   };
-  for (const type of WAKING_EVENTS) addEventListener(type, check, true);
+  for (const type of RESUME_EVENTS) addEventListener(type, check, true);
   lease.onEnd(() => {
-    for (const type of WAKING_EVENTS) removeEventListener(type, check, true);
+    for (const type of RESUME_EVENTS) removeEventListener(type, check, true);
   });
 }

@@ -31,17 +31,17 @@ export class LockRun {
   readonly #request: LockRequest;
   readonly #onChange: () => void;
   readonly #clock: Clock;
-  readonly #waiting = new AbortController();
-  readonly #running = new AbortController();
+  readonly #waitController = new AbortController();
+  readonly #runController = new AbortController();
   #state: LockState = WAITING;
   #lease: Lease | undefined;
   /** Identifies this run among the waiters of a watched lock. */
   #hash: string | undefined;
   /** Whether the watched lock last showed this run among its holders. */
   #wasSeenHolding = false;
-  #takingOver: Promise<void> | undefined;
-  #stopIdling = () => {};
-  #waited: Promise<void> | undefined;
+  #pendingTakeover: Promise<void> | undefined;
+  #stopIdleTimer = () => {};
+  #waitPromise: Promise<void> | undefined;
 
   constructor(request: LockRequest, onChange: () => void) {
     this.#request = request;
@@ -58,17 +58,17 @@ export class LockRun {
   }
 
   start(): void {
-    this.#letGoWhenIdle();
-    this.#waited = this.#wait();
+    this.#releaseWhenIdle();
+    this.#waitPromise = this.#wait();
   }
 
   /** Never rejects. */
   async end(state: LockState = IDLE): Promise<void> {
-    this.#show(state);
-    this.#running.abort();
-    this.#stopIdling();
-    this.#waiting.abort();
-    await Promise.all([release(this.#lease), this.#waited]);
+    this.#setState(state);
+    this.#runController.abort();
+    this.#stopIdleTimer();
+    this.#waitController.abort();
+    await Promise.all([release(this.#lease), this.#waitPromise]);
   }
 
   /**
@@ -76,17 +76,17 @@ export class LockRun {
    * the first one acquired.
    */
   takeOver(): Promise<void> {
-    this.#takingOver ??= this.#steal().finally(() => {
-      this.#takingOver = undefined;
+    this.#pendingTakeover ??= this.#steal().finally(() => {
+      this.#pendingTakeover = undefined;
     });
-    return this.#takingOver;
+    return this.#pendingTakeover;
   }
 
-  see({ holders, waiters }: WatchedLock): void {
+  applyWatchedLock({ holders, waiters }: WatchedLock): void {
     const state = this.#state;
     const position = waiters.findIndex((waiter) => this.isOwn(waiter)) + 1;
     if (state.status === "waiting" && position > 0 && position !== state.position)
-      this.#show({ ...state, position });
+      this.#setState({ ...state, position });
 
     const lease = this.#lease;
     const successor = lease && holders.find(({ fence }) => fence > lease.fence);
@@ -97,29 +97,35 @@ export class LockRun {
     // until the next renewal.
     if (seemsEnded && state.status === "held") state.lease.extend().catch(() => {});
     if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
-      this.#show({ ...state, takenBy: successor });
+      this.#setState({ ...state, takenBy: successor });
   }
 
   async #wait(): Promise<void> {
     const { locks, name, options } = this.#request;
-    const signal = polyfillSignal(this.#waiting.signal);
-    const show = (state: LockState) => {
-      if (!signal.aborted) this.#show(state);
+    const signal = polyfillSignal(this.#waitController.signal);
+    const setState = (state: LockState) => {
+      if (!signal.aborted) this.#setState(state);
     };
-    const onPlace = (place: QueuePosition | undefined) => {
-      this.#hash = place?.hash;
-      show(place ? { status: "waiting", position: place.position, freeInMs: place.freeInMs } : WAITING);
+    const onPlace = (queuePosition: QueuePosition | undefined) => {
+      this.#hash = queuePosition?.hash;
+      setState(
+        queuePosition
+          ? { status: "waiting", position: queuePosition.position, freeInMs: queuePosition.freeInMs }
+          : WAITING,
+      );
     };
     // React's StrictMode runs each effect, cleans it up, and runs it again, all in one task. Yield first, so that the
     // discarded effect is aborted before it sends a request.
     await null;
     if (signal.aborted) return;
     try {
-      const onOffline = (error: HoldfastError) => show({ status: "offline", error });
-      this.#hold(await waitForLock(locks, this.#clock, name, { ...options, signal }, { onPlace, onOffline }));
+      const onOffline = (error: HoldfastError) => setState({ status: "offline", error });
+      this.#setLease(
+        await waitForLock(locks, this.#clock, name, { ...options, signal }, { onPlace, onOffline }),
+      );
     } catch (error) {
-      if (!signal.aborted) this.#stopIdling();
-      show({ status: "failed", error: asError(error) });
+      if (!signal.aborted) this.#stopIdleTimer();
+      setState({ status: "failed", error: asError(error) });
     }
   }
 
@@ -129,34 +135,35 @@ export class LockRun {
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
-    const signal = polyfillSignal(this.#running.signal);
+    const signal = polyfillSignal(this.#runController.signal);
     try {
-      this.#hold(await locks.acquire(name, { ...options, steal: true, signal }));
+      this.#setLease(await locks.acquire(name, { ...options, steal: true, signal }));
     } catch (error) {
       if (!signal.aborted) throw error;
     }
   }
 
-  #hold(lease: Lease): void {
+  #setLease(lease: Lease): void {
     // A takeover and the wait in the queue can both produce a lease. Keep the newer lease and release the older one.
-    const before = this.#lease;
-    if (this.#running.signal.aborted || (before && before.fence > lease.fence)) return void release(lease);
+    const previous = this.#lease;
+    if (this.#runController.signal.aborted || (previous && previous.fence > lease.fence))
+      return void release(lease);
     this.#lease = lease;
-    this.#waiting.abort();
-    void release(before);
-    if (this.#state.status === "lost" || this.#state.status === "failed") this.#letGoWhenIdle();
-    this.#show({ status: "held", lease });
+    this.#waitController.abort();
+    void release(previous);
+    if (this.#state.status === "lost" || this.#state.status === "failed") this.#releaseWhenIdle();
+    this.#setState({ status: "held", lease });
     watchRenewals(this.#request.locks, lease, (error) => {
       const state = this.#state;
       if (state.status === "held" && state.lease === lease && state.error?.code !== error?.code)
-        this.#show({ status: "held", lease, ...(error && { error }) });
+        this.#setState({ status: "held", lease, ...(error && { error }) });
     });
     onEnd(lease, () => {
       if (this.#lease !== lease) return;
       const { reason } = lease.signal;
-      this.#stopIdling();
-      if (!(reason instanceof LockLostError)) return this.#show(IDLE);
-      this.#show({ status: "lost", reason: reason.reason });
+      this.#stopIdleTimer();
+      if (!(reason instanceof LockLostError)) return this.#setState(IDLE);
+      this.#setState({ status: "lost", reason: reason.reason });
       // Release even a lost lease, because it may last a little longer on the server.
       void release(lease);
     });
@@ -166,19 +173,19 @@ export class LockRun {
    * A waiter only counts as idle while its tab is hidden, so a forgotten tab leaves the queue without acquiring the
    * lock.
    */
-  #letGoWhenIdle(): void {
+  #releaseWhenIdle(): void {
     const { idleMs, onIdle } = this.#request;
-    this.#stopIdling();
+    this.#stopIdleTimer();
     if (idleMs === undefined) return;
-    this.#stopIdling = whenIdle(this.#clock, idleMs, {
-      isExcused: () => !this.#lease && globalThis.document?.visibilityState !== "hidden",
+    this.#stopIdleTimer = whenIdle(this.#clock, idleMs, {
+      countsAsActive: () => !this.#lease && globalThis.document?.visibilityState !== "hidden",
       save: () => this.#lease && onIdle(this.#lease),
-      letGo: () => void this.end({ status: "idle", reason: "inactivity" }),
+      release: () => void this.end({ status: "idle", reason: "inactivity" }),
     });
   }
 
-  #show(state: LockState): void {
-    if (this.#running.signal.aborted) return;
+  #setState(state: LockState): void {
+    if (this.#runController.signal.aborted) return;
     this.#state = state;
     this.#onChange();
   }

@@ -15,12 +15,12 @@ export interface LockOthers {
   readonly waiters: readonly WatchedWaiter[];
 }
 
-const NOBODY: LockOthers = { holder: undefined, waiters: [] };
+const NO_OTHERS: LockOthers = { holder: undefined, waiters: [] };
 
 export class LockStore {
   /** Undefined when the hook is disabled. */
   readonly #request: LockRequest | undefined;
-  readonly #initial: LockState & LockOthers;
+  readonly #initialSnapshot: LockState & LockOthers;
   #snapshot: LockState & LockOthers;
   #run: LockRun | undefined;
   /** The watch may still list an ended run briefly. Remember that run so it isn't shown as another holder or waiter. */
@@ -29,8 +29,8 @@ export class LockStore {
 
   constructor(request: LockRequest | undefined) {
     this.#request = request;
-    this.#initial = { ...(request ? WAITING : IDLE), ...NOBODY };
-    this.#snapshot = this.#initial;
+    this.#initialSnapshot = { ...(request ? WAITING : IDLE), ...NO_OTHERS };
+    this.#snapshot = this.#initialSnapshot;
   }
 
   readonly getSnapshot = (): LockState & LockOthers => this.#snapshot;
@@ -46,7 +46,7 @@ export class LockStore {
       unwatch?.();
       void run?.end();
       // Without this reset, a component in a hidden <Activity> would show stale lock state when revealed.
-      this.#snapshot = this.#initial;
+      this.#snapshot = this.#initialSnapshot;
       notify();
     };
   };
@@ -103,20 +103,21 @@ export class LockStore {
   }
 
   #update(): void {
-    const watched = this.#watched();
-    if (watched) this.#run?.see(watched);
+    const watched = this.#getWatchedLock();
+    if (watched) this.#run?.applyWatchedLock(watched);
     this.#publish();
   }
 
-  #watched() {
+  #getWatchedLock() {
     return this.#request && watcherOf(this.#request.locks).get(this.#request.name);
   }
 
   #publish(): void {
     const run = this.#run;
     if (!run) return;
-    const { holders = [], waiters = [] } = this.#watched() ?? {};
-    const isOther = (person: WatchedWaiter) => !run.isOwn(person) && !this.#previousRun?.isOwn(person);
+    const { holders = [], waiters = [] } = this.#getWatchedLock() ?? {};
+    const isOther = (participant: WatchedWaiter) =>
+      !run.isOwn(participant) && !this.#previousRun?.isOwn(participant);
     // While this component holds the lock, any other reported holder is stale.
     const holder = run.state.status === "held" ? undefined : holders.find(isOther);
     this.#snapshot = { ...run.state, holder, waiters: waiters.filter(isOther) };

@@ -6,7 +6,7 @@ import type { LockState } from "./lock-state.ts";
 import { type LockOthers, LockStore } from "./lock-store.ts";
 import { useProvidedLocks } from "./provider.ts";
 
-const TTL_MS = 15_000;
+const DEFAULT_TTL_MS = 15_000;
 
 /**
  * Options for `useLock`, compared by value. Changing any option except `onIdle` releases the lock and rejoins the
@@ -59,7 +59,7 @@ export type UseLock = LockState &
  */
 export function useLock(
   name: string,
-  { enabled = true, idleMs, onIdle, ...given }: UseLockOptions = {},
+  { enabled = true, idleMs, onIdle, ...input }: UseLockOptions = {},
 ): UseLock {
   const locks = useProvidedLocks("useLock");
   checkIdleOptions({ idleMs, onIdle });
@@ -68,7 +68,7 @@ export function useLock(
     latestOnIdle.current = onIdle;
   });
 
-  const optionsJson = JSON.stringify(withDefaults(given));
+  const optionsJson = JSON.stringify(withDefaults(input));
   const store = useMemo(() => {
     const options = JSON.parse(optionsJson) as AcquireOptions;
     const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
@@ -79,11 +79,11 @@ export function useLock(
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
 }
 
-function withDefaults(given: UseLockOptions): AcquireOptions {
-  const { ttlMs = TTL_MS, renew = true, waitMs, ...others } = given;
+function withDefaults(input: UseLockOptions): AcquireOptions {
+  const { ttlMs = DEFAULT_TTL_MS, renew = true, waitMs, ...rest } = input;
   return {
-    ...others,
-    ttlMs: given.ttlMs === undefined ? fitWithinHold(ttlMs, renew) : ttlMs,
+    ...rest,
+    ttlMs: input.ttlMs === undefined ? clampToMaxHold(ttlMs, renew) : ttlMs,
     renew: renew === true ? { maxHoldMs: MAX_WAIT_MS } : renew,
     // The options are serialized as JSON, which can't represent `Infinity`. Omit that value, since it's the default.
     ...(waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY && { waitMs }),
@@ -91,7 +91,7 @@ function withDefaults(given: UseLockOptions): AcquireOptions {
 }
 
 /** Ignores an invalid `maxHoldMs`, so that the error from `acquire` names that option instead of `ttlMs`. */
-function fitWithinHold(ttlMs: number, renew: Renewal): number {
+function clampToMaxHold(ttlMs: number, renew: Renewal): number {
   const { maxHoldMs } = Object(renew);
   return Number.isInteger(maxHoldMs) && maxHoldMs >= MIN_TTL_MS ? Math.min(maxHoldMs, ttlMs) : ttlMs;
 }

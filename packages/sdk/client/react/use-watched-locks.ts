@@ -29,14 +29,14 @@ export function useWatchedLocks(names: readonly string[]): readonly WatchedLock[
 
 function createStore(locks: Locks, names: readonly string[]) {
   const watcher = watcherOf(locks);
-  const unknown = names.map((name) => unknownLock(name));
-  let snapshot = unknown;
+  const unknownLocks = names.map((name) => unknownLock(name));
+  let snapshot = unknownLocks;
   return {
     subscribe: (notify: () => void) => watcher.add(names, notify),
-    getServerSnapshot: () => unknown,
+    getServerSnapshot: () => unknownLocks,
     /** React requires the same array until something changes. */
     getSnapshot() {
-      const states = unknown.map((state) => watcher.get(state.name) ?? state);
+      const states = unknownLocks.map((state) => watcher.get(state.name) ?? state);
       if (states.some((state, i) => state !== snapshot[i])) snapshot = states;
       return snapshot;
     },

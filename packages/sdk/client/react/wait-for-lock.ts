@@ -10,7 +10,7 @@ const MAX_PAUSE_MS = 10_000;
 
 export interface WaitListener {
   /** Called with `undefined` when the queue entry is gone. */
-  onPlace(place: QueuePosition | undefined): void;
+  onPlace(position: QueuePosition | undefined): void;
   onOffline(error: HoldfastError): void;
 }
 
@@ -26,12 +26,12 @@ export async function waitForLock(
   const deadline = { from: instant(clock), ms: waitMs };
   // The error to report while offline. It starts out generic and is replaced when an attempt fails, because that error
   // is more specific (a disallowed origin, for example).
-  let reason = new HoldfastError("unavailable", "the lock service is unresponsive.");
-  const onUnanswered = () => onOffline(reason);
+  let offlineError = new HoldfastError("unavailable", "the lock service is unresponsive.");
+  const onNoResponse = () => onOffline(offlineError);
   for (let failures = 0; ; failures++) {
     // Avoid `randomUUID`, which only exists in secure contexts.
     const attemptId = clock.randomBytes(20).join("-");
-    const unwatch = clientInternals.get(locks)?.watchAttempt(attemptId, { onPlace, onUnanswered });
+    const unwatch = clientInternals.get(locks)?.watchAttempt(attemptId, { onPlace, onNoResponse });
     const pauseMs = Math.min(MIN_PAUSE_MS * 2 ** failures, MAX_PAUSE_MS);
     try {
       const leftMs = failures === 0 ? waitMs : msUntil(clock, deadline);
@@ -39,8 +39,8 @@ export async function waitForLock(
     } catch (error) {
       signal.throwIfAborted();
       if (hasCode(error, "unavailable") && msUntil(clock, deadline) > pauseMs) {
-        reason = error;
-        onOffline(reason);
+        offlineError = error;
+        onOffline(offlineError);
       } else if (hasCode(error, "attempt-ended")) onPlace(undefined);
       else throw error;
     } finally {
@@ -51,12 +51,12 @@ export async function waitForLock(
 }
 
 async function pauseUntilOnline(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-  const online = new AbortController();
-  const onOnline = () => online.abort();
-  const either = combineSignals(signal, online.signal);
+  const onlineController = new AbortController();
+  const onOnline = () => onlineController.abort();
+  const combined = combineSignals(signal, onlineController.signal);
   globalThis.addEventListener?.("online", onOnline);
-  await sleep(clock, ms, either.signal).catch(() => {});
+  await sleep(clock, ms, combined.signal).catch(() => {});
   globalThis.removeEventListener?.("online", onOnline);
-  either.stop();
+  combined.stop();
   signal.throwIfAborted();
 }

@@ -57,7 +57,7 @@ export interface QueuedAnswer {
   queued: { position: number; hash: string; freeInMs: number; heldForMs: number; storeTime: number };
 }
 
-interface Party {
+interface Participant {
   hash: string;
   weight: number;
   mode: string;
@@ -65,7 +65,7 @@ interface Party {
   since: number;
 }
 
-interface Holder extends Party {
+interface Holder extends Participant {
   fence: number;
   renewedAt?: number | undefined;
   expiresAt: number;
@@ -89,7 +89,7 @@ export type InspectionBody = {
   capacity: number;
   used: number;
   holders: Holder[];
-  waiters: (Party & { gone?: boolean | undefined })[];
+  waiters: (Participant & { gone?: boolean | undefined })[];
   waiting: number;
   lastFence: number;
   nodes?: NodeVote[] | undefined;

@@ -9,7 +9,7 @@ export type Problem = Partial<ProblemBody>;
 /**
  * Returns "" if the problem didn't come from the lock service, because another server's title might echo the request.
  */
-export function ownTitle({ type, title }: Problem): string {
+export function serviceTitleSuffix({ type, title }: Problem): string {
   return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
     ? ` (${title})`
     : "";
@@ -19,31 +19,33 @@ export function ownTitle({ type, title }: Problem): string {
  * The invalid fields and the problem's `detail` are safe to show, because the service never echoes request values in
  * them.
  */
-function describeFaults(problem: Problem): string {
+function describeProblem(problem: Problem): string {
   const { errors, detail } = problem;
-  if (ownTitle(problem) === "") return "";
+  if (serviceTitleSuffix(problem) === "") return "";
   if (!Array.isArray(errors)) return typeof detail === "string" ? detail : "";
   return errors.map(({ field, detail }) => `${field} ${detail}`).join("; ");
 }
 
 /** Returns the service's explanation for an error response, or Cloudflare's if it responded instead. May be empty. */
 export function explanationOf(problem: Problem, text: string): string {
-  return ownTitle(problem) === "" ? cloudflareError(text) : describeFaults(problem).replace(/\.$/, "");
+  return serviceTitleSuffix(problem) === ""
+    ? cloudflareError(text)
+    : describeProblem(problem).replace(/\.$/, "");
 }
 
 /**
  * Error codes that aren't retried, even though their status is 503. For `under-replicated`, the service has already
  * released the lease.
  */
-const FINAL: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
+const NON_RETRYABLE_CODES: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
 
 export function isTemporary(status: number, { code }: Problem): boolean {
-  return status === 429 || (status >= 500 && !FINAL.includes(code));
+  return status === 429 || (status >= 500 && !NON_RETRYABLE_CODES.includes(code));
 }
 
 /** Whether the service or its database is down. */
 export function isOutage(status: number, problem: Problem): boolean {
-  if (ownTitle(problem) === "") return isOutageStatus(status);
+  if (serviceTitleSuffix(problem) === "") return isOutageStatus(status);
   return problem.code === "unavailable" || problem.code === "stopping";
 }
 
@@ -52,7 +54,7 @@ const REJECTION_STATUSES = [401, 403, 413];
 
 /** Whether another server responded instead of the service, such as a proxy returning 404 during a deployment. */
 export function isFromProxy(status: number, problem: Problem): boolean {
-  return ownTitle(problem) === "" && !REJECTION_STATUSES.includes(status);
+  return serviceTitleSuffix(problem) === "" && !REJECTION_STATUSES.includes(status);
 }
 
 /** `name` is the lock name, if any, and `text` is the response body. */
@@ -62,19 +64,19 @@ export function problemError(
   name: string | undefined,
   text: string,
 ): HoldfastError {
-  const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
-  const title = ownTitle(problem);
-  const answered = `the lock service returned HTTP ${status}${title}${about}`;
-  const blocked = title === "" && cloudflareError(text);
-  if (blocked)
+  const nameSuffix = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
+  const title = serviceTitleSuffix(problem);
+  const summary = `the lock service returned HTTP ${status}${title}${nameSuffix}`;
+  const cloudflareReason = title === "" && cloudflareError(text);
+  if (cloudflareReason)
     return new HoldfastError(
       status === 401 || status === 403 ? "unauthorized" : "refused",
-      `the request didn't reach the lock service (HTTP ${status}): ${blocked}. See docs/guides/service/client.md.`,
+      `the request didn't reach the lock service (HTTP ${status}): ${cloudflareReason}. See docs/guides/service/client.md.`,
     );
   if (status === 401 || status === 403)
     return new HoldfastError(
       "unauthorized",
-      `${answered}: ${describeFaults(problem) || "check the token and its permissions."}`,
+      `${summary}: ${describeProblem(problem) || "check the token and its permissions."}`,
     );
   if (problem.code === "kind-mismatch")
     return new HoldfastError(
@@ -84,23 +86,23 @@ export function problemError(
   if (status === 422)
     return new HoldfastError(
       "invalid-argument",
-      `the lock service rejected the request${about}: ${describeFaults(problem) || `HTTP 422${title}.`}`,
+      `the lock service rejected the request${nameSuffix}: ${describeProblem(problem) || `HTTP 422${title}.`}`,
     );
   if (title !== "" && problem.code !== "not-found")
     return problem.code === "under-replicated"
-      ? new UnacknowledgedError("unavailable", `${answered}.`)
-      : refusal(answered, problem);
-  const what = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
+      ? new UnacknowledgedError("unavailable", `${summary}.`)
+      : refusedError(summary, problem);
+  const statusText = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
   return new HoldfastError(
     "refused",
-    `the lock service returned ${what}: check that the URL points to a Holdfast lock service and isn't behind a proxy that requires sign-in.`,
+    `the lock service returned ${statusText}: check that the URL points to a Holdfast lock service and isn't behind a proxy that requires sign-in.`,
   );
 }
 
-function refusal(answered: string, problem: Problem): HoldfastError {
-  const reason = REFUSAL_REASONS.find((known) => known === problem.reason);
-  const why = [reason && `${reason}.`, describeFaults(problem)].filter(Boolean).join(" ");
-  return new HoldfastError("refused", why ? `${answered}: ${why}` : `${answered}.`, { reason });
+function refusedError(summary: string, problem: Problem): HoldfastError {
+  const reason = REFUSAL_REASONS.find((candidate) => candidate === problem.reason);
+  const details = [reason && `${reason}.`, describeProblem(problem)].filter(Boolean).join(" ");
+  return new HoldfastError("refused", details ? `${summary}: ${details}` : `${summary}.`, { reason });
 }
 
 export function asError(error: unknown): HoldfastError {

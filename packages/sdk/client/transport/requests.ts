@@ -13,25 +13,25 @@ import type { Call } from "./transport.ts";
 /** Limits on body size and list length, slightly below what the service accepts. */
 const MAX_BYTES = 16_000;
 const MAX_ROWS = 100;
-const MAX_WATCHED = 1000;
+const MAX_WATCHED_NAMES = 1000;
 
-export function lockPath(name: string, verb?: string): string {
-  return `v1/locks/${segment("lock", name)}${verb === undefined ? "" : `/${verb}`}`;
+export function lockPath(name: string, operation?: string): string {
+  return `v1/locks/${pathSegment("lock", name)}${operation === undefined ? "" : `/${operation}`}`;
 }
 
-export function segment(what: "lock" | "job", name: string): string {
+export function pathSegment(kind: "lock" | "job", name: string): string {
   // URLs treat these names as relative paths, even if they are escaped.
   if (name === "." || name === "..")
-    throw invalid(`the lock service doesn't allow a ${what} named "." or "..".`);
-  return encoded(name);
+    throw invalid(`the lock service doesn't allow a ${kind} named "." or "..".`);
+  return encodeComponent(name);
 }
 
 export function pagePath(path: string, { prefix, cursor, limit }: NameQuery): string {
-  const from = cursor === "0" ? "" : `cursor=${cursor}&`;
-  return `${path}?${prefix && `prefix=${encoded(prefix)}&`}${from}limit=${limit}`;
+  const cursorParam = cursor === "0" ? "" : `cursor=${cursor}&`;
+  return `${path}?${prefix && `prefix=${encodeComponent(prefix)}&`}${cursorParam}limit=${limit}`;
 }
 
-function encoded(name: string): string {
+function encodeComponent(name: string): string {
   try {
     return encodeURIComponent(name);
   } catch {
@@ -64,11 +64,11 @@ export function acquireBody(
   waitedMs: number | undefined,
 ): AcquireRequest {
   const { channel, nonce, placeMs } = terms;
-  const waits =
+  const waitFields =
     waitedMs === undefined || channel === undefined
       ? { waitMs: 0 }
       : { inQueue: { channel, nonce, forMs: placeMs, ...(waitedMs > 0 && { waitedMs }) } };
-  return { ...encodeKind(target), ...commonFields(claim, terms), ...waits };
+  return { ...encodeKind(target), ...commonFields(claim, terms), ...waitFields };
 }
 
 export function acquireAllBody(
@@ -79,13 +79,13 @@ export function acquireAllBody(
   return { names: [...names], ...commonFields(claim, terms), waitMs: 0 };
 }
 
-export function withdrawals(targets: readonly Target[], claim: Claim, terms: AttemptTerms): Call[] {
+export function withdrawCalls(targets: readonly Target[], claim: Claim, terms: AttemptTerms): Call[] {
   const [first] = targets;
   if (targets.length > 1)
-    return toBatches(targets, MAX_BYTES - 2000).map((part) => ({
+    return toBatches(targets, MAX_BYTES - 2000).map((batch) => ({
       path: "v1/leases/withdraw",
       body: acquireAllBody(
-        part.map(({ name }) => name),
+        batch.map(({ name }) => name),
         claim,
         terms,
       ),
@@ -97,25 +97,25 @@ export function withdrawals(targets: readonly Target[], claim: Claim, terms: Att
 }
 
 /** `waitedMs` is the wait time for a lease granted by a wake-up. The service records it in its history. */
-export function releases(
+export function releaseCalls(
   leases: readonly { name: string; fence: number }[],
   { attempt, owner }: Claim,
   waitedMs?: number,
 ): Call[] {
-  return toBatches(leases).map((part) => {
+  return toBatches(leases).map((batch) => {
     const body: ReleaseAllRequest = {
       owner,
       attemptId: attempt,
-      leases: part,
+      leases: batch,
       ...(waitedMs !== undefined && { waitedMs }),
     };
-    return { path: "v1/leases/release", body, name: part[0]?.name };
+    return { path: "v1/leases/release", body, name: batch[0]?.name };
   });
 }
 
-export type Extension = ExtendAllRequest["leases"][number];
+export type ExtendRow = ExtendAllRequest["leases"][number];
 
-export function extensions(rows: readonly Extension[]): { call: Call; count: number }[] {
+export function extensions(rows: readonly ExtendRow[]): { call: Call; count: number }[] {
   return toBatches(rows).map((leases) => ({
     call: { path: "v1/leases/extend", body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
     count: leases.length,
@@ -123,10 +123,10 @@ export function extensions(rows: readonly Extension[]): { call: Call; count: num
 }
 
 export function nameBatches(names: readonly string[]): string[][] {
-  return toBatches(names, MAX_BYTES - 500, MAX_WATCHED);
+  return toBatches(names, MAX_BYTES - 500, MAX_WATCHED_NAMES);
 }
 
-export function fits(body: object): boolean {
+export function fitsInRequest(body: object): boolean {
   return countBytes(body) <= MAX_BYTES;
 }
 
@@ -136,20 +136,20 @@ export function countBytes(body: object | string): number {
 
 function toBatches<Row extends object | string>(
   rows: readonly Row[],
-  most: number = MAX_BYTES - 500,
+  maxBytes: number = MAX_BYTES - 500,
   maxRows: number = MAX_ROWS,
 ): Row[][] {
-  const parts: Row[][] = [];
-  let room = 0;
+  const batches: Row[][] = [];
+  let remainingBytes = 0;
   for (const row of rows) {
     const bytes = countBytes(row) + 1;
-    const last = parts.at(-1);
-    if (last && bytes <= room && last.length < maxRows) last.push(row);
+    const last = batches.at(-1);
+    if (last && bytes <= remainingBytes && last.length < maxRows) last.push(row);
     else {
-      parts.push([row]);
-      room = most;
+      batches.push([row]);
+      remainingBytes = maxBytes;
     }
-    room -= bytes;
+    remainingBytes -= bytes;
   }
-  return parts;
+  return batches;
 }

@@ -37,27 +37,27 @@ function readBusy({ body }: ServiceResponse) {
   return { freeInMs, heldForMs, place: position, serverNow: storeTime };
 }
 
-export function readAcquire(answer: ServiceResponse): AcquireReply | undefined {
-  const lease = readLease(answer);
+export function readAcquire(response: ServiceResponse): AcquireReply | undefined {
+  const lease = readLease(response);
   if (lease) {
     const { fence, remainingMs, owner, storeTime: serverNow = 0 } = lease;
     return { status: "granted", fence, remainingMs, owner, serverNow };
   }
-  if (answer.status === 202) {
-    const queued = answer.body.queued as QueuedAnswer["queued"] | undefined;
+  if (response.status === 202) {
+    const queued = response.body.queued as QueuedAnswer["queued"] | undefined;
     if (!queued || !isInteger(queued.position, 1) || !isInteger(queued.storeTime)) return undefined;
     const { freeInMs, heldForMs, position: place, storeTime: serverNow } = queued;
     return isInteger(freeInMs) && isInteger(heldForMs)
       ? { status: "queued", freeInMs, heldForMs, place, serverNow }
       : undefined;
   }
-  const { code, retryInMs } = answer.body;
+  const { code, retryInMs } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" || code === "queue-full" ? readBusy(answer) : undefined;
+  const busy = code === "held" || code === "queue-full" ? readBusy(response) : undefined;
   // Multi-node locks have no queue, so the service says when to retry. This attempt's earlier requests may have left
   // votes on some nodes. `unsettled` makes the caller withdraw those votes if it gives up.
-  const again = isInteger(retryInMs) && { retryInMs, unsettled: true };
-  return busy && { status: code === "held" ? "held" : "full", ...busy, ...again };
+  const retryFields = isInteger(retryInMs) && { retryInMs, unsettled: true };
+  return busy && { status: code === "held" ? "held" : "full", ...busy, ...retryFields };
 }
 
 /** Returns the hash that identifies the waiter in inspections. */
@@ -65,17 +65,17 @@ export function readHash({ body }: ServiceResponse): string | undefined {
   return (body as Partial<QueuedAnswer>).queued?.hash;
 }
 
-export function readAcquireAll(answer: ServiceResponse, count: number): AcquireAllReply | undefined {
-  const lease = readLease(answer);
+export function readAcquireAll(response: ServiceResponse, count: number): AcquireAllReply | undefined {
+  const lease = readLease(response);
   if (lease) {
     const { fence, fences = [fence], remainingMs, owner, storeTime: serverNow = 0 } = lease;
-    const known =
-      Array.isArray(fences) && fences.length === count && fences.every((one) => isInteger(one, 1));
-    return known ? { status: "granted", fences, remainingMs, owner, serverNow } : undefined;
+    const isValid =
+      Array.isArray(fences) && fences.length === count && fences.every((value) => isInteger(value, 1));
+    return isValid ? { status: "granted", fences, remainingMs, owner, serverNow } : undefined;
   }
-  const { code, blocked } = answer.body;
+  const { code, blocked } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" && isInteger(blocked, 0, count - 1) ? readBusy(answer) : undefined;
+  const busy = code === "held" && isInteger(blocked, 0, count - 1) ? readBusy(response) : undefined;
   return busy && { status: "held", blocked: blocked as number, ...busy };
 }
 
@@ -105,15 +105,15 @@ export function readCount({ body: { remaining } }: ServiceResponse, count: numbe
   return isInteger(remaining, 0, count) ? remaining : undefined;
 }
 
-export function readNothing({ status }: ServiceResponse): true | undefined {
+export function readNoContent({ status }: ServiceResponse): true | undefined {
   return status === 204 ? true : undefined;
 }
 
-type Shown = InspectReply["waiters"][number];
+type InspectedWaiter = InspectReply["waiters"][number];
 
 /** Drops any extra fields that a newer service sends. */
-function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "holders"][number]) {
-  return { hash, weight, mode, metadata } as Omit<Shown, "since">;
+function pickKnownFields({ hash, weight, mode, metadata }: InspectionBody["waiters" | "holders"][number]) {
+  return { hash, weight, mode, metadata } as Omit<InspectedWaiter, "since">;
 }
 
 /**
@@ -134,24 +134,24 @@ export function readInspection({ body }: Pick<ServiceResponse, "body">): Inspect
     return undefined;
   if (!Array.isArray(holders) || !Array.isArray(waiters)) return undefined;
   const [first] = holders;
-  const aheadMs = first ? first.since - Math.floor(first.fence / 1000) : 0;
+  const clockOffsetMs = first ? first.since - Math.floor(first.fence / 1000) : 0;
   return {
     kind: kind ?? "unused",
     capacity,
     used,
     fence: lastFence,
-    serverNow: asOf - aheadMs,
+    serverNow: asOf - clockOffsetMs,
     closedUntil: 0,
     waiting,
     holders: holders.map((holder) => {
       // For a lease that was never extended, the service sets `renewedAt` to `since`.
       const { fence, since, renewedAt = since, expiresAt } = holder;
-      const renewal = renewedAt > since && { renewedAt: renewedAt - aheadMs };
-      return { ...known(holder), fence, expiry: expiresAt - aheadMs, ...renewal };
+      const renewal = renewedAt > since && { renewedAt: renewedAt - clockOffsetMs };
+      return { ...pickKnownFields(holder), fence, expiry: expiresAt - clockOffsetMs, ...renewal };
     }),
     waiters: waiters.map((waiter) => ({
-      ...known(waiter),
-      since: waiter.since - aheadMs,
+      ...pickKnownFields(waiter),
+      since: waiter.since - clockOffsetMs,
       gone: waiter.gone === true,
     })),
     ...(Array.isArray(nodes) && {
@@ -166,7 +166,7 @@ export function readPage({ body }: ServiceResponse): NamePage | undefined {
   const { locks, inspections, cursor = "0" } = body as Partial<LockPageBody>;
   if (!Array.isArray(locks) || typeof cursor !== "string") return undefined;
   if (!Array.isArray(inspections)) return { names: locks.map(({ name }) => name), cursor };
-  const replies = inspections.flatMap((one) => readInspection({ body: one }) ?? []);
+  const replies = inspections.flatMap((inspection) => readInspection({ body: inspection }) ?? []);
   if (replies.length < inspections.length) return undefined;
   return { names: inspections.map(({ name }) => name), inspections: replies, cursor };
 }

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { systemClock } from "../../core/index.ts";
 import { createClient } from "../create-client.ts";
-import { type GetToken, providedToken } from "./tokens.ts";
+import { type GetToken, tokenFromProvider } from "./tokens.ts";
 
 function wallAt(ms: number) {
   const at = { ms };
@@ -13,7 +13,7 @@ const jwt = (expMs: number, id = "") =>
 
 it("concurrent requests share one getToken call, and the token is cached", async () => {
   const getToken = vi.fn(async () => "opaque");
-  const tokens = providedToken(getToken, systemClock, 1000);
+  const tokens = tokenFromProvider(getToken, systemClock, 1000);
   expect(await Promise.all([tokens.get(), tokens.get()])).toEqual(["opaque", "opaque"]);
   await tokens.get();
   expect(getToken.mock.calls).toEqual([[{ refresh: false }]]);
@@ -27,7 +27,7 @@ it("a JWT is refreshed before it expires, and stays in use until expiry if the r
     if (refresh && given.length === 1) throw new Error("offline");
     return given.at(-1) as string;
   });
-  const tokens = providedToken(getToken, clock, 1000);
+  const tokens = tokenFromProvider(getToken, clock, 1000);
   const first = await tokens.get();
   at.ms = 1_149_000;
   expect(await tokens.get()).toBe(first);
@@ -51,7 +51,7 @@ it.each([
   const getToken = vi.fn(
     async () => `e30.${btoa(JSON.stringify({ iat: 5000, exp: 5060 })).replaceAll("=", "")}.sig`,
   );
-  const tokens = providedToken(getToken, clock, 1000);
+  const tokens = tokenFromProvider(getToken, clock, 1000);
   await tokens.get();
   at.ms += 29_000;
   await tokens.get();
@@ -64,15 +64,15 @@ it.each([
 it("a new token that looks expired is used until the service rejects it, in case the clock is wrong", async () => {
   const { clock } = wallAt(5_000_000);
   const getToken = vi.fn(async () => jwt(1_000_000));
-  const tokens = providedToken(getToken, clock, 1000);
+  const tokens = tokenFromProvider(getToken, clock, 1000);
   const token = await tokens.get();
   await tokens.get();
   expect(getToken).toHaveBeenCalledTimes(1);
-  expect(tokens.refuse(token)).toBe(true);
+  expect(tokens.invalidate(token)).toBe(true);
   await tokens.get();
   expect(getToken).toHaveBeenLastCalledWith({ refresh: true });
   // Rejecting a different token doesn't affect this one.
-  tokens.refuse("another");
+  tokens.invalidate("another");
   await tokens.get();
   expect(getToken).toHaveBeenCalledTimes(2);
 });

@@ -6,13 +6,13 @@ import type { Clock } from "../../core/index.ts";
  */
 export type GetToken = (options: { readonly refresh: boolean }) => string | Promise<string>;
 
-export interface Tokens {
+export interface TokenSource {
   /** The latest token, unless the service rejected it. */
   readonly current: string | undefined;
   /** Rejects with the provider's error. */
   get(): Promise<string>;
   /** Returns whether another token can be fetched. */
-  refuse(token: string): boolean;
+  invalidate(token: string): boolean;
   /**
    * Fetches a new token, which may have more permissions, while the current one stays in use. Resolves to true on
    * success.
@@ -27,11 +27,11 @@ export function isToken(value: unknown): value is string {
   return typeof value === "string" && /^[\x21-\x7e]+$/.test(value);
 }
 
-export function fixedToken(token: string): Tokens {
+export function fixedToken(token: string): TokenSource {
   return {
     current: token,
     get: async () => token,
-    refuse: () => false,
+    invalidate: () => false,
     replace: async () => false,
     stop() {},
   };
@@ -41,13 +41,13 @@ export function fixedToken(token: string): Tokens {
  * Tokens are refreshed this long before expiration, or halfway through their lifetime if that's later. The margin is
  * for a blocked or closing page, which can't fetch a new token and needs the current one to still be valid.
  */
-const EARLY_MS = 300_000;
+const REFRESH_MARGIN_MS = 300_000;
 
 /**
  * Concurrent requests share one pending `getToken` call. Once that call has taken longer than `timeoutMs`, the next
  * request starts a new one.
  */
-export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: number): Tokens {
+export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: number): TokenSource {
   let token: string | undefined;
   /** Wall-clock time. Infinity if the token doesn't expire. */
   let refreshAt = Number.POSITIVE_INFINITY;
@@ -61,12 +61,12 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     const newToken = await getToken({ refresh });
     if (!isToken(newToken)) throw new TypeError("no token");
     const now = clock.wall();
-    const { expiresAt, lifetimeMs } = readTimes(newToken);
+    const { expiresAt, lifetimeMs } = readJwtExpiry(newToken);
     token = newToken;
     // Normally, the token ends at `expiresAt`. If that's already past or more than a full lifetime away, the local
     // clock is wrong, so count the lifetime from now.
     endsAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
-    refreshAt = endsAt - Math.min(EARLY_MS, (endsAt - now) / 2);
+    refreshAt = endsAt - Math.min(REFRESH_MARGIN_MS, (endsAt - now) / 2);
     return newToken;
   }
 
@@ -95,8 +95,8 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
       next.catch(() => {});
       return token;
     },
-    refuse(refused) {
-      if (refused === token) {
+    invalidate(rejectedToken) {
+      if (rejectedToken === token) {
         token = undefined;
         endsAt = 0;
       }
@@ -113,14 +113,14 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
   };
 }
 
-const CHECK_MS = 2000;
+const CHECK_INTERVAL_MS = 2000;
 
 /**
  * Keeps the token fresh while the page has anything to release, even if it isn't sending requests. A closing page needs
  * a token to release its locks and has no time to fetch one. Call the returned function whenever `isNeeded` may have
  * become true.
  */
-export function tokenRefresher(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
+export function tokenRefresher(tokens: TokenSource, clock: Clock, isNeeded: () => boolean): () => void {
   let isScheduled = false;
   function schedule(): void {
     if (isScheduled) return;
@@ -130,7 +130,7 @@ export function tokenRefresher(tokens: Tokens, clock: Clock, isNeeded: () => boo
       if (!isNeeded()) return;
       tokens.get().catch(() => {});
       schedule();
-    }, CHECK_MS);
+    }, CHECK_INTERVAL_MS);
   }
   return schedule;
 }
@@ -139,15 +139,15 @@ export function tokenRefresher(tokens: Tokens, clock: Clock, isNeeded: () => boo
  * Reads a JWT's expiration and lifetime in milliseconds (Infinity if unknown). The JWT isn't verified, because these
  * values only schedule the next refresh.
  */
-function readTimes(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
-  const unknown = Number.POSITIVE_INFINITY;
+function readJwtExpiry(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
+  const UNKNOWN_MS = Number.POSITIVE_INFINITY;
   try {
     const payload = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
     const { exp, iat } = JSON.parse(atob(payload)) as { exp?: unknown; iat?: unknown };
     if (typeof exp === "number") {
-      const lifetimeMs = typeof iat === "number" && iat < exp ? (exp - iat) * 1000 : unknown;
+      const lifetimeMs = typeof iat === "number" && iat < exp ? (exp - iat) * 1000 : UNKNOWN_MS;
       return { expiresAt: exp * 1000, lifetimeMs };
     }
   } catch {}
-  return { expiresAt: unknown, lifetimeMs: unknown };
+  return { expiresAt: UNKNOWN_MS, lifetimeMs: UNKNOWN_MS };
 }

@@ -18,11 +18,11 @@ import {
   isFromProxy,
   isOutage,
   isTemporary,
-  ownTitle,
   type Problem,
   problemError,
+  serviceTitleSuffix,
 } from "./problems.ts";
-import type { Tokens } from "./tokens.ts";
+import type { TokenSource } from "./tokens.ts";
 
 export interface Call {
   readonly method?: "GET" | "DELETE";
@@ -44,7 +44,7 @@ export interface TransportOptions {
   /** Ends with a slash. A relative URL stays a bare path if there's no browser page to resolve it against. */
   readonly url: string;
   readonly fetch: typeof globalThis.fetch;
-  readonly tokens: Tokens;
+  readonly tokens: TokenSource;
   readonly tenant?: string | undefined;
   readonly timeoutMs: number;
   readonly retry: Required<RetryPolicy>;
@@ -69,7 +69,7 @@ export function createTransport({
    * True once the service itself has responded. That proves the URL is correct, so a later proxy response means an
    * outage.
    */
-  let hasAnswered = false;
+  let hasResponded = false;
   /**
    * True if the last call failed with `unavailable`. While it's true, calls that don't wait for a lock skip their
    * retries, to let the service recover.
@@ -90,66 +90,79 @@ export function createTransport({
     return url + path;
   }
 
-  const post = (call: Call, init: RequestInit) => fetch(resolveUrl(call), { ...postOf(call), ...init });
+  const post = (call: Call, init: RequestInit) =>
+    fetch(resolveUrl(call), { ...buildPostInit(call), ...init });
 
   async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
     const token = ready ? ready.then(() => tokens.get()) : tokens.get();
-    const failed: TryFailure = {
+    const failure: TryFailure = {
       retry: "network",
       text: "getToken failed, or did not return a token",
       isOutage: false,
     };
-    const settled = token.catch(() => failed);
+    const tokenOrFailure = token.catch(() => failure);
     const text = `getToken returned no token within ${Math.round(limitMs)} ms`;
     return (
-      (await raceTimeout(clock, limitMs, settled, signal)) ?? { retry: "timeout", text, isOutage: false }
+      (await raceTimeout(clock, limitMs, tokenOrFailure, signal)) ?? {
+        retry: "timeout",
+        text,
+        isOutage: false,
+      }
     );
   }
 
   async function tryOnce<T>(
     call: Call,
     options: RunOptions,
-    read: (answer: ServiceResponse) => T | undefined,
+    read: (response: ServiceResponse) => T | undefined,
     limitMs: number,
     mayRefresh: boolean,
   ): Promise<TryOutcome<T>> {
     const startedAt = clock.now();
-    const to = resolveUrl(call);
+    const requestUrl = resolveUrl(call);
     const token = await getTokenWithin(limitMs, options);
     if (typeof token !== "string") return token;
     options.onSend?.();
     const leftMs = () => limitMs - (clock.now() - startedAt);
-    const asked = call.body && JSON.stringify(call.body);
+    const requestBody = call.body && JSON.stringify(call.body);
     const method = call.method ?? "POST";
-    const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: asked ?? null });
-    const sent = await exchange(clock, send, to, buildHeaders(token, call), asked ?? "", leftMs(), options);
-    if ("retry" in sent) return sent;
+    const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: requestBody ?? null });
+    const exchanged = await exchange(
+      clock,
+      send,
+      requestUrl,
+      buildHeaders(token, call),
+      requestBody ?? "",
+      leftMs(),
+      options,
+    );
+    if ("retry" in exchanged) return exchanged;
 
     originAllowed = true;
-    const { status, headers, text } = sent;
+    const { status, headers, text } = exchanged;
     const body = parseJson(text) ?? {};
     // On a 403 for a lock, try a fresh token. It may grant access that this token lacks, such as to a new document.
-    const lacksName = status === 403 && call.name !== undefined;
-    const hasNextToken = lacksName
+    const isLockForbidden = status === 403 && call.name !== undefined;
+    const hasNextToken = isLockForbidden
       ? mayRefresh && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
-      : status === 401 && tokens.refuse(token);
+      : status === 401 && tokens.invalidate(token);
     if (hasNextToken && mayRefresh)
       // Skip `onSend` for the retry, because the rejected request had no effect and leaves nothing to withdraw.
       return tryOnce(call, { ...options, onSend() {} }, read, leftMs(), false);
     if (isTemporary(status, body))
       return {
         retry: "status",
-        text: withExplanation(`HTTP ${status}${ownTitle(body)}`, explanationOf(body, text)),
+        text: withExplanation(`HTTP ${status}${serviceTitleSuffix(body)}`, explanationOf(body, text)),
         isOutage: isOutage(status, body),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       };
     const isSuccess = status >= 200 && status < 300;
     const result = isSuccess || status === 409 ? read({ status, body }) : undefined;
-    hasAnswered ||= result !== undefined || ownTitle(body) !== "";
+    hasResponded ||= result !== undefined || serviceTitleSuffix(body) !== "";
     if (result !== undefined) return { answer: result };
     if (isSuccess)
       return { retry: "network", text: "the response is not from a lock service", isOutage: false };
-    if (hasAnswered && isFromProxy(status, body))
+    if (hasResponded && isFromProxy(status, body))
       return {
         retry: "status",
         text: withExplanation(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
@@ -163,27 +176,29 @@ export function createTransport({
     /**
      * Sends a request, and retries until `read` accepts the response. `read` receives successful responses and
      * conflicts (409). It must return `undefined` for anything that the service wouldn't send. This method rejects with
-     * the same errors as a store's `run`.
+     * the same errors as a store's `runOptions`.
      */
     async call<T>(
       call: Call,
       options: RunOptions,
-      read: (answer: ServiceResponse) => T | undefined,
+      read: (response: ServiceResponse) => T | undefined,
     ): Promise<T> {
-      const run = unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
+      const runOptions =
+        unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
       /** Whether CORS may have blocked the last try. Browsers report that as an immediate network error. */
-      let mayBeRefused = false;
+      let mayBeCorsBlocked = false;
       try {
-        const answer = await withRetries(clock, retry, timeoutMs, run, async (limitMs) => {
-          const outcome = await tryOnce(call, run, read, limitMs, true);
-          mayBeRefused = !originAllowed && "retry" in outcome && outcome.retry === "network";
+        const result = await withRetries(clock, retry, timeoutMs, runOptions, async (limitMs) => {
+          const outcome = await tryOnce(call, runOptions, read, limitMs, true);
+          mayBeCorsBlocked = !originAllowed && "retry" in outcome && outcome.retry === "network";
           return outcome;
         });
         unreachable = false;
-        return answer;
+        return result;
       } catch (error) {
         if (!options.signal?.aborted) unreachable = hasCode(error, "unavailable");
-        const origin = mayBeRefused && !options.signal?.aborted ? await refusedOrigin(fetch, url) : undefined;
+        const origin =
+          mayBeCorsBlocked && !options.signal?.aborted ? await findBlockedOrigin(fetch, url) : undefined;
         if (origin === undefined) throw error;
         throw new HoldfastError(
           "unavailable",
@@ -198,8 +213,8 @@ export function createTransport({
         if (typeof token !== "string") throw new Error(token.text);
         const headers = { ...buildHeaders(token, call), accept: "text/event-stream" };
         const response = await post(call, { headers, signal });
-        hasAnswered ||= response.headers.get("content-type")?.startsWith("text/event-stream") === true;
-        if (response.status !== 401 || !tokens.refuse(token) || tries > 1) return response;
+        hasResponded ||= response.headers.get("content-type")?.startsWith("text/event-stream") === true;
+        if (response.status !== 401 || !tokens.invalidate(token) || tries > 1) return response;
         await response.body?.cancel();
       }
     },
@@ -207,7 +222,7 @@ export function createTransport({
     prepare(call: Call): { readonly url: string; readonly init: RequestInit } | undefined {
       const token = tokens.current;
       if (token === undefined || fetch !== platformFetch) return undefined;
-      return { url: resolveUrl(call), init: { ...postOf(call), headers: buildHeaders(token, call) } };
+      return { url: resolveUrl(call), init: { ...buildPostInit(call), headers: buildHeaders(token, call) } };
     },
     /** Sends a request that outlives the page, if a token is available. Failures are ignored. */
     async beacon(call: Call): Promise<void> {
@@ -220,7 +235,7 @@ export function createTransport({
   };
 }
 
-function postOf({ body }: Call): RequestInit {
+function buildPostInit({ body }: Call): RequestInit {
   return { method: "POST", body: JSON.stringify(body), redirect: "manual" };
 }
 
@@ -233,17 +248,20 @@ export function parseJson(text: string): Record<string, unknown> | undefined {
   }
 }
 
-const PROBE_MS = 3000;
+const PROBE_TIMEOUT_MS = 3000;
 
 /**
  * Returns the page's origin if the service's CORS policy blocks it. A blocked request looks like a network failure, so
  * this sends a `no-cors` request, which succeeds if the service is reachable.
  */
-async function refusedOrigin(fetch: typeof globalThis.fetch, url: string): Promise<string | undefined> {
+async function findBlockedOrigin(fetch: typeof globalThis.fetch, url: string): Promise<string | undefined> {
   const origin = globalThis.location?.origin;
   if (!origin || origin === new URL(url).origin) return undefined;
   try {
-    const { type } = await fetch(`${url}healthz`, { mode: "no-cors", signal: AbortSignal.timeout(PROBE_MS) });
+    const { type } = await fetch(`${url}healthz`, {
+      mode: "no-cors",
+      signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
+    });
     return type === "opaque" ? origin : undefined;
   } catch {
     return undefined;

@@ -3,27 +3,27 @@ import type { Clock, Locks } from "../../core/index.ts";
 import { clientInternals } from "../internals.ts";
 import { nameBatches } from "../transport/requests.ts";
 import { parseJson, type ServiceResponse } from "../transport/transport.ts";
-import { isPeople, type People } from "./watched-lock.ts";
+import { isWireLockState, type WireLockState } from "./watched-lock.ts";
 
 /** Both `read` and `follow` omit locks the token can't access. */
-export interface Source {
+export interface WatchSource {
   readonly clock: Clock;
   isClosed(): boolean;
   onClose(listener: () => void): void;
   /** Resolves to whether the next request will have a new token. */
   replaceToken(): Promise<boolean>;
-  read(names: readonly string[], signal: AbortSignal): Promise<People[]>;
+  read(names: readonly string[], signal: AbortSignal): Promise<WireLockState[]>;
   /** Reports the initial states, calls `onOpen`, then reports each change. Resolves when the stream ends. */
   follow?(
     names: readonly string[],
-    events: { onState(state: People): void; onOpen(): void },
+    events: { onState(state: WireLockState): void; onOpen(): void },
     signal: AbortSignal,
   ): Promise<void>;
 }
 
-export function sourceOf(locks: Locks): Source {
+export function createWatchSource(locks: Locks): WatchSource {
   const internals = clientInternals.get(locks);
-  if (!internals) return inspections(locks);
+  if (!internals) return createInspectSource(locks);
   const { transport, stream, clock, isClosed, onClose, replaceToken } = internals;
   return {
     clock,
@@ -31,16 +31,16 @@ export function sourceOf(locks: Locks): Source {
     onClose,
     replaceToken,
     async read(names, signal) {
-      const readPortion = (names: readonly string[]) =>
+      const readBatch = (names: readonly string[]) =>
         transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
-      return (await Promise.all(nameBatches(names).map(readPortion))).flat();
+      return (await Promise.all(nameBatches(names).map(readBatch))).flat();
     },
     async follow(names, { onState, onOpen }, signal) {
       // Fall back to polling if the names don't fit in one request.
       if (nameBatches(names).length > 1) return;
       const onEvent = (type: string, data: string) => {
         const state = type === "state" && parseJson(data);
-        if (isPeople(state)) onState(state);
+        if (isWireLockState(state)) onState(state);
         if (type === "open") onOpen();
       };
       await stream.watch(names, onEvent, signal);
@@ -48,22 +48,22 @@ export function sourceOf(locks: Locks): Source {
   };
 }
 
-function readStates({ body: { states } }: ServiceResponse): People[] | undefined {
-  return Array.isArray(states) && states.every(isPeople) ? states : undefined;
+function readStates({ body: { states } }: ServiceResponse): WireLockState[] | undefined {
+  return Array.isArray(states) && states.every(isWireLockState) ? states : undefined;
 }
 
 /** Source for locks without a service, as in component tests. User information isn't available. */
-function inspections(locks: Locks): Source {
-  async function inspect(name: string): Promise<People> {
+function createInspectSource(locks: Locks): WatchSource {
+  async function inspect(name: string): Promise<WireLockState> {
     const { holders, waiters, waiting } = await locks.inspect(name);
-    const person = ({ hash, mode, metadata, since }: (typeof holders | typeof waiters)[number]) => {
+    const toParticipant = ({ hash, mode, metadata, since }: (typeof holders | typeof waiters)[number]) => {
       // Round `since`, because each inspection recomputes it slightly differently.
       return { hash, isYou: false, mode, metadata, since: Math.round(since / 1000) * 1000 };
     };
     return {
       name,
-      holders: holders.map((holder) => ({ ...person(holder), fence: holder.fence })),
-      waiters: waiters.map(person),
+      holders: holders.map((holder) => ({ ...toParticipant(holder), fence: holder.fence })),
+      waiters: waiters.map(toParticipant),
       waiting,
     };
   }

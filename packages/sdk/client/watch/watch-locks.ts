@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { checkName } from "../../core/names.ts";
-import { segment } from "../transport/requests.ts";
+import { pathSegment } from "../transport/requests.ts";
 import { unknownLock, type WatchedLock } from "./watched-lock.ts";
 import { watcherOf } from "./watcher.ts";
 
@@ -55,6 +55,6 @@ export function checkWatchedNames(names: readonly string[]): void {
   if (!Array.isArray(names)) throw invalid("the locks to watch must be an array of names.");
   for (const name of names) {
     checkName(name);
-    segment("lock", name);
+    pathSegment("lock", name);
   }
 }

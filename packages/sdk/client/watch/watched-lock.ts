@@ -42,9 +42,9 @@ export interface WatchedLock {
 }
 
 /** A lock state in the service's wire format. */
-export type People = Pick<WatchedLock, "name" | "holders" | "waiters" | "waiting">;
+export type WireLockState = Pick<WatchedLock, "name" | "holders" | "waiters" | "waiting">;
 
-export function watchedLock({ name, holders, waiters, waiting }: People): WatchedLock {
+export function toWatchedLock({ name, holders, waiters, waiting }: WireLockState): WatchedLock {
   const [holder] = holders;
   return { name, status: holder ? "held" : "free", holder, holders, waiters, waiting };
 }
@@ -54,7 +54,7 @@ export function unknownLock(name: string, error?: HoldfastError): WatchedLock {
 }
 
 /** Checks the shape of a lock state, because the response may have come from a proxy instead of the service. */
-export function isPeople(value: unknown): value is People {
-  const { name, holders, waiters } = (value ?? {}) as Partial<People>;
+export function isWireLockState(value: unknown): value is WireLockState {
+  const { name, holders, waiters } = (value ?? {}) as Partial<WireLockState>;
   return typeof name === "string" && Array.isArray(holders) && Array.isArray(waiters);
 }

@@ -4,17 +4,17 @@ import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { mayBeTemporary } from "../../core/store/retry.ts";
 import { asError } from "../transport/problems.ts";
-import { type Source, sourceOf } from "./source.ts";
-import { type People, unknownLock, type WatchedLock, watchedLock } from "./watched-lock.ts";
+import { createWatchSource, type WatchSource } from "./source.ts";
+import { toWatchedLock, unknownLock, type WatchedLock, type WireLockState } from "./watched-lock.ts";
 
 /** Debounce delay, so components that mount together or scroll into view share one new stream. */
-const GATHER_MS = 50;
+const DEBOUNCE_MS = 50;
 /** Initial polling interval without a stream. Doubles while nothing changes. */
 const MIN_PAUSE_MS = 1000;
 export const MAX_PAUSE_MS = 30_000;
 
 /** Refresh on these events so the user doesn't see stale state. */
-const WAKING_EVENTS = ["online", "visibilitychange", "pageshow"];
+const REFRESH_EVENTS = ["online", "visibilitychange", "pageshow"];
 
 interface Watch {
   readonly names: readonly string[];
@@ -22,15 +22,15 @@ interface Watch {
 }
 
 export class Watcher {
-  readonly #source: Source;
+  readonly #source: WatchSource;
   readonly #watches = new Set<Watch>();
   readonly #states = new Map<string, WatchedLock>();
   #names: readonly string[] = [];
-  #running: AbortController | undefined;
+  #controller: AbortController | undefined;
   #isStreaming = false;
   #pauseMs = MIN_PAUSE_MS;
 
-  constructor(source: Source) {
+  constructor(source: WatchSource) {
     this.#source = source;
     source.onClose(() => this.#restart());
   }
@@ -60,38 +60,38 @@ export class Watcher {
     const names = new Set([...this.#watches].flatMap(({ names }) => names));
     if (names.size === this.#names.length && this.#names.every((name) => names.has(name))) return;
     this.#names = [...names];
-    const listen = names.size > 0 ? "addEventListener" : "removeEventListener";
+    const method = names.size > 0 ? "addEventListener" : "removeEventListener";
     if (typeof document === "object")
-      for (const type of WAKING_EVENTS) globalThis[listen](type, this.refresh);
+      for (const type of REFRESH_EVENTS) globalThis[method](type, this.refresh);
     this.#restart();
   }
 
   #restart(): void {
-    this.#running?.abort();
-    this.#running = new AbortController();
-    polyfillSignal(this.#running.signal);
+    this.#controller?.abort();
+    this.#controller = new AbortController();
+    polyfillSignal(this.#controller.signal);
     this.#isStreaming = false;
     this.#pauseMs = MIN_PAUSE_MS;
     if (this.#names.length === 0) this.#states.clear();
-    else if (this.#source.isClosed()) this.#forget();
+    else if (this.#source.isClosed()) this.#resetStates();
     // `#run` only rejects on abort.
-    else this.#run(this.#names, this.#running.signal).catch(() => {});
+    else this.#run(this.#names, this.#controller.signal).catch(() => {});
   }
 
   /**
    * Resets every state to `unknown` after the client closes, so the page's next user can't see the last user's data.
    */
-  #forget(): void {
+  #resetStates(): void {
     for (const name of [...this.#states.keys(), ...this.#names]) this.#set(unknownLock(name));
   }
 
   async #run(names: readonly string[], signal: AbortSignal): Promise<void> {
     const { clock } = this.#source;
-    await sleep(clock, GATHER_MS, signal);
+    await sleep(clock, DEBOUNCE_MS, signal);
     // Drop unwatched states, which would go stale.
     for (const name of this.#states.keys()) if (!names.includes(name)) this.#states.delete(name);
     for (;;) {
-      const hadStream = await this.#follow(names, signal);
+      const hadStream = await this.#readStream(names, signal);
       const error = hadStream ? undefined : await this.#read(names, signal);
       // Retrying can't fix a missing scope.
       if (error && !mayBeTemporary(error)) return;
@@ -101,15 +101,15 @@ export class Watcher {
   }
 
   /** Returns whether a stream opened. */
-  async #follow(names: readonly string[], signal: AbortSignal): Promise<boolean> {
-    const answered = new Set<string>();
-    const onState = (state: People) => {
-      answered.add(state.name);
-      this.#set(watchedLock(state));
+  async #readStream(names: readonly string[], signal: AbortSignal): Promise<boolean> {
+    const receivedNames = new Set<string>();
+    const onState = (state: WireLockState) => {
+      receivedNames.add(state.name);
+      this.#set(toWatchedLock(state));
     };
     const onOpen = () => {
       this.#isStreaming = true;
-      this.#refuseOthers(names, answered);
+      this.#markUnauthorized(names, receivedNames);
     };
     await this.#source.follow?.(names, { onState, onOpen }, signal);
     signal.throwIfAborted();
@@ -122,8 +122,8 @@ export class Watcher {
     try {
       const states = await this.#source.read(names, signal);
       signal.throwIfAborted();
-      for (const state of states) this.#set(watchedLock(state));
-      this.#refuseOthers(names, new Set(states.map(({ name }) => name)));
+      for (const state of states) this.#set(toWatchedLock(state));
+      this.#markUnauthorized(names, new Set(states.map(({ name }) => name)));
       return undefined;
     } catch (thrown) {
       signal.throwIfAborted();
@@ -133,32 +133,32 @@ export class Watcher {
     }
   }
 
-  #refuseOthers(names: readonly string[], answered: ReadonlySet<string>): void {
-    const refused = names.filter((name) => !answered.has(name));
-    const hasNewRefusal = refused.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
-    for (const name of refused) {
+  #markUnauthorized(names: readonly string[], receivedNames: ReadonlySet<string>): void {
+    const deniedNames = names.filter((name) => !receivedNames.has(name));
+    const hasNewDenial = deniedNames.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
+    for (const name of deniedNames) {
       const text = `the token can't access ${JSON.stringify(name)}: check its allowed prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
     // Try a fresh token, which may grant access that this token lacks, such as to a newly created document.
-    if (hasNewRefusal) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
+    if (hasNewDenial) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
   }
 
   #set(state: WatchedLock): void {
-    const before = this.#states.get(state.name);
-    if (before && toText(before) === toText(state)) return;
+    const previous = this.#states.get(state.name);
+    if (previous && serialize(previous) === serialize(state)) return;
     this.#states.set(state.name, state);
     this.#pauseMs = MIN_PAUSE_MS;
     for (const { names, onChange } of [...this.#watches]) if (names.includes(state.name)) onChange();
   }
 }
 
-const toText = ({ error, ...state }: WatchedLock) => JSON.stringify([state, error?.code]);
+const serialize = ({ error, ...state }: WatchedLock) => JSON.stringify([state, error?.code]);
 
 const watchers = /* @__PURE__ */ new WeakMap<Locks, Watcher>();
 
 export function watcherOf(locks: Locks): Watcher {
-  const watcher = watchers.get(locks) ?? new Watcher(sourceOf(locks));
+  const watcher = watchers.get(locks) ?? new Watcher(createWatchSource(locks));
   watchers.set(locks, watcher);
   return watcher;
 }

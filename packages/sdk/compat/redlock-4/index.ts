@@ -193,10 +193,10 @@ export class Redlock extends ErrorEmitter<"clientError"> {
 }
 
 function fail(message: string, error: unknown): never {
-  const { name, code, attempts, message: why } = error as ExecutionError;
+  const { name, code, attempts, message: detail } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
   // Keep the original library's exact message for `timeout`, because callers match it to detect contention.
-  throw new LockError(code === "timeout" ? message : `${message} ${why}`, attempts.length, code, {
+  throw new LockError(code === "timeout" ? message : `${message} ${detail}`, attempts.length, code, {
     cause: error,
   });
 }
@@ -208,12 +208,12 @@ export type Callback<T> = (error: Error | null, value?: T) => void;
  * This behaves like Bluebird's `nodeify`. If the callback throws, the error becomes an uncaught exception. The caller
  * doesn't need to add a rejection handler to the returned promise.
  */
-function nodeify<T>(work: Promise<T>, callback: Callback<T> | undefined): Promise<T> {
-  if (typeof callback !== "function") return work;
+function nodeify<T>(promise: Promise<T>, callback: Callback<T> | undefined): Promise<T> {
+  if (typeof callback !== "function") return promise;
   const call = (...result: Parameters<Callback<T>>) => void setTimeout(() => callback(...result), 0);
-  work.then(
+  promise.then(
     (value) => call(null, value),
     (error) => call(error),
   );
-  return work;
+  return promise;
 }

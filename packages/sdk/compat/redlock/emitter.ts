@@ -25,7 +25,7 @@ export class ErrorEmitter<Event extends string> {
   /** Removes a listener from the event. */
   off(event: Event, listener: Listener): this {
     // As in Node, remove the most recent registration of a duplicate listener.
-    const removed = this.#of(event)
+    const removed = this.#entriesFor(event)
       .reverse()
       .find((entry) => entry.listener === listener);
     this.#entries = this.#entries.filter((entry) => entry !== removed);
@@ -40,7 +40,7 @@ export class ErrorEmitter<Event extends string> {
 
   /** Returns how many listeners the event has. */
   listenerCount(event: Event): number {
-    return this.#of(event).length;
+    return this.#entriesFor(event).length;
   }
 
   /**
@@ -49,13 +49,13 @@ export class ErrorEmitter<Event extends string> {
    * @returns whether there were any listeners.
    */
   emit(event: Event, error: Error): boolean {
-    const called = this.#of(event);
-    this.#entries = this.#entries.filter((entry) => !(entry.once && called.includes(entry)));
-    for (const { listener } of called) notify(listener, error);
-    return called.length > 0;
+    const matching = this.#entriesFor(event);
+    this.#entries = this.#entries.filter((entry) => !(entry.once && matching.includes(entry)));
+    for (const { listener } of matching) notify(listener, error);
+    return matching.length > 0;
   }
 
-  #of(event: Event) {
+  #entriesFor(event: Event) {
     return this.#entries.filter((entry) => entry.event === event);
   }
 }

@@ -4,7 +4,7 @@ import type { ExecutionStats } from "./held-lock.ts";
 export type Attempts = Promise<ExecutionStats>[];
 
 /** Callers detect contention by matching this exact message, because the original library's errors have no `code`. */
-const BUSY = "The operation was unable to achieve a quorum during its retry window.";
+const BUSY_MESSAGE = "The operation was unable to achieve a quorum during its retry window.";
 
 /** A server voted against the lock because a resource is already held. The `code` is `timeout`. */
 export class ResourceLockedError extends HoldfastError {
@@ -40,12 +40,13 @@ export class ExecutionError extends HoldfastError {
  *
  * @throws the underlying error if most failures came from outside this library.
  */
-export function lostVoteError(reasons: readonly Error[], attempts: Attempts): ExecutionError {
+export function failedVoteError(reasons: readonly Error[], attempts: Attempts): ExecutionError {
   const codes = reasons.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));
   const isMajority = (code: unknown) => 2 * codes.filter((other) => other === code).length > codes.length;
   if (isMajority("foreign")) throw reasons[codes.indexOf("foreign")];
   const code = codes.find(isMajority) as ErrorCode | undefined;
   const [cause] = reasons;
-  const message = code === "timeout" ? BUSY : `failed to reach a quorum: ${cause?.message ?? "timed out."}`;
+  const message =
+    code === "timeout" ? BUSY_MESSAGE : `failed to reach a quorum: ${cause?.message ?? "timed out."}`;
   return new ExecutionError(code ?? "unavailable", message, attempts, { cause });
 }

@@ -1,8 +1,8 @@
 import { abortWith, guardSignal } from "../../core/abort.ts";
 import type { Locks } from "../../core/create-locks.ts";
-import { keepAlive, releaseAfterWork } from "../../core/lease/held-lease.ts";
+import { keepAlive, releaseAfterCallback } from "../../core/lease/held-lease.ts";
 import type { Lease } from "../../core/lease/lease.ts";
-import { beginWork } from "../../core/lease/start-callback.ts";
+import { startCallback } from "../../core/lease/start-callback.ts";
 import type { LockSource } from "../shared.ts";
 
 /** A client as passed to the constructor. */
@@ -28,9 +28,9 @@ export type RedlockAbortSignal = AbortSignal & { error?: Error };
 export class Holding {
   readonly #leases = new Map<Client, Lease>();
   readonly #quorum: number;
-  readonly #lost = new AbortController();
+  readonly #lossController = new AbortController();
   /** Aborts when a lost lease leaves the lock without a majority. The abort reason comes from that lease. */
-  readonly signal: RedlockAbortSignal = this.#lost.signal;
+  readonly signal: RedlockAbortSignal = this.#lossController.signal;
   #closed = false;
 
   constructor(quorum: number) {
@@ -41,21 +41,21 @@ export class Holding {
 
   /** Keeps a Node process alive until the returned function is called. */
   stay(): () => void {
-    const ends = [...this.#leases.values()].map(keepAlive);
+    const stops = [...this.#leases.values()].map(keepAlive);
     return () => {
-      for (const end of ends) end();
+      for (const stop of stops) stop();
     };
   }
 
   /**
-   * Calls `work` if the lock is still held. With one server, this goes through `beginWork`, which may extend the lease
-   * first. With multiple servers, it calls `work` directly, because `beginWork` would depend on a single lease, and
+   * Calls `fn` if the lock is still held. With one server, this goes through `startCallback`, which may extend the lease
+   * first. With multiple servers, it calls `fn` directly, because `startCallback` would depend on a single lease, and
    * that lease's server might be down.
    */
-  begin<T>(work: () => T | Promise<T>): T | Promise<T> {
+  begin<T>(fn: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
     const [lease] = this.#leases.values();
-    return lease && this.#quorum === 1 ? beginWork(lease, work) : work();
+    return lease && this.#quorum === 1 ? startCallback(lease, fn) : fn();
   }
 
   get owner(): string {
@@ -68,20 +68,20 @@ export class Holding {
 
   /** After `close`, the lease is released instead. */
   add(client: Client, lease: Lease): void {
-    if (this.#closed) return void releaseAfterWork(lease);
+    if (this.#closed) return void releaseAfterCallback(lease);
     this.#leases.set(client, lease);
     lease.signal.addEventListener("abort", () => {
       if (this.#closed || this.expiresAt() > 0) return;
       this.signal.error = lease.signal.reason;
-      abortWith(this.#lost, lease.signal.reason);
+      abortWith(this.#lossController, lease.signal.reason);
     });
   }
 
   /** When the lock will lose its majority, in milliseconds since the epoch, or 0 if it isn't held. */
   expiresAt(): number {
     const live = [...this.#leases.values()].filter((lease) => lease.remainingMs() > 0);
-    const ends = live.map((lease) => lease.expiresAt).sort((a, b) => b - a);
-    return ends[this.#quorum - 1] ?? 0;
+    const expirations = live.map((lease) => lease.expiresAt).sort((a, b) => b - a);
+    return expirations[this.#quorum - 1] ?? 0;
   }
 
   close(): void {
@@ -91,6 +91,6 @@ export class Holding {
   /** Failures are retried in the background. */
   async discard(): Promise<void> {
     this.close();
-    await Promise.all([...this.#leases.values()].map(releaseAfterWork));
+    await Promise.all([...this.#leases.values()].map(releaseAfterCallback));
   }
 }

@@ -6,10 +6,10 @@ import { checkTtl } from "../../core/lease/options.ts";
 import { nameOf } from "../arguments.ts";
 import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
-import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
+import { type Attempts, ExecutionError, failedVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./held-lock.ts";
 import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
-import { collectVotes, countMajority, type Vote } from "./vote.ts";
+import { collectVotes, majoritySize, type Vote } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./held-lock.ts";
@@ -49,7 +49,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     super();
     this.clients = new Set(clients);
     this.settings = parseSettings(settings);
-    this.#quorum = countMajority(this.clients);
+    this.#quorum = majoritySize(this.clients);
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
       const locks = resolveLocks("Redlock", client, createLocksFor);
@@ -81,7 +81,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   async release(lock: Lock, settings?: Partial<Settings>): Promise<ExecutionResult> {
     lock.holding.close();
     const release = async (client: Client) => void (await lock.holding.of(client)?.release());
-    return { attempts: await this.#repeat(settings, false, () => this.#vote(release)) };
+    return { attempts: await this.#retryVote(settings, false, () => this.#vote(release)) };
   }
 
   /**
@@ -99,7 +99,7 @@ export class Redlock extends ErrorEmitter<"error"> {
       if (!lease) throw new ResourceLockedError("this server never granted the lock.");
       await lease.extend(duration);
     };
-    return lock.replace(await this.#repeat(settings, false, () => this.#vote(extend)));
+    return lock.replace(await this.#retryVote(settings, false, () => this.#vote(extend)));
   }
 
   /**
@@ -123,11 +123,11 @@ export class Redlock extends ErrorEmitter<"error"> {
       throw invalid("using() needs a callback: using(resources, duration, routine).");
     const settings = rest.length > 1 ? (rest[0] as Partial<Settings>) : undefined;
     const lock = await this.#acquire(resources, duration, settings, true);
-    const letExit = lock.holding.stay();
+    const stopKeepAlive = lock.holding.stay();
     try {
       return await lock.holding.begin(() => routine(lock.holding.signal));
     } finally {
-      letExit();
+      stopKeepAlive();
       await lock.holding.discard();
     }
   }
@@ -142,47 +142,47 @@ export class Redlock extends ErrorEmitter<"error"> {
     checkTtl(duration);
     // With one server, wait in its queue. With multiple servers, retry instead. Otherwise, two clients could each be
     // first in a different server's queue and wait for each other forever.
-    const single = this.clients.size === 1;
+    const isSingleServer = this.clients.size === 1;
     let holding = new Holding(this.#quorum);
     const tryOnce = async (leftMs: number) => {
       holding = new Holding(this.#quorum);
       const vote = await this.#vote(async (client) => {
         const locks = this.#locks.get(client) as Locks;
         const acquire = (waitMs: number) => locks.acquireAll(names, { ttlMs: duration, waitMs, renew });
-        holding.add(client, await tryThenWait(acquire, single ? Math.floor(leftMs) : 0));
+        holding.add(client, await tryThenWait(acquire, isSingleServer ? Math.floor(leftMs) : 0));
       });
       // Leases may have expired while other servers were slow, so check that a majority still holds the lock.
       const won = vote.won && holding.expiresAt() > 0;
       if (!won) await holding.discard();
       return { ...vote, won };
     };
-    const attempts = await this.#repeat(settings, !single, tryOnce);
+    const attempts = await this.#retryVote(settings, !isSingleServer, tryOnce);
     return new Lock(this, resources, attempts, holding);
   }
 
   /**
    * Repeats a vote until it succeeds or the configured limits are reached. Normally, it retries only if servers were
-   * unavailable. If `whileBusy` is set, it retries after any failed vote.
+   * unavailable. If `retryWhenBusy` is set, it retries after any failed vote.
    */
-  async #repeat(
-    given: Partial<Settings> | undefined,
-    whileBusy: boolean,
+  async #retryVote(
+    overrides: Partial<Settings> | undefined,
+    retryWhenBusy: boolean,
     tryOnce: (leftMs: number) => Promise<Vote>,
   ): Promise<Attempts> {
-    const settings = parseSettings(given, this.settings);
+    const settings = parseSettings(overrides, this.settings);
     const { retryCount } = settings;
-    const started = systemClock.now();
-    const leftMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - started), 0);
+    const startedAt = systemClock.now();
+    const leftMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - startedAt), 0);
     const attempts: Attempts = [];
     for (;;) {
       const { won, reasons, stats } = await tryOnce(leftMs());
       attempts.push(stats);
       if (won) return attempts;
-      const failed = lostVoteError(reasons, attempts);
-      const again = whileBusy
+      const error = failedVoteError(reasons, attempts);
+      const shouldRetry = retryWhenBusy
         ? retryCount === -1 || attempts.length <= retryCount
-        : failed.code === "unavailable" && leftMs() > 0;
-      if (!again) throw failed;
+        : error.code === "unavailable" && leftMs() > 0;
+      if (!shouldRetry) throw error;
       await sleep(systemClock, retryPauseMs(settings, randomFraction(systemClock)));
     }
   }

@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import { checkKnown } from "../../core/validate.ts";
-import { checkAtLeast, checkDelay, retriesMs } from "../arguments.ts";
+import { checkAtLeast, checkDelay, totalRetryMs } from "../arguments.ts";
 
 /** Redlock settings, with the original's defaults. */
 export interface Settings {
@@ -31,10 +31,10 @@ const DEFAULTS: Settings = {
 };
 
 /** @throws HoldfastError `invalid-argument` for an invalid setting. */
-export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings = DEFAULTS): Settings {
-  checkKnown(given, Object.keys(DEFAULTS), "setting");
-  const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
-  const settings = { ...otherwise, ...Object.fromEntries(defined) } as Settings;
+export function parseSettings(input: Partial<Settings> = {}, defaults: Settings = DEFAULTS): Settings {
+  checkKnown(input, Object.keys(DEFAULTS), "setting");
+  const defined = Object.entries(input).filter(([, value]) => value !== undefined && value !== null);
+  const settings = { ...defaults, ...Object.fromEntries(defined) } as Settings;
   checkAtLeast("retryCount", settings.retryCount, -1);
   checkDelay("retryDelay", settings.retryDelay);
   checkDelay("retryJitter", settings.retryJitter);
@@ -44,10 +44,10 @@ export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings
 }
 
 export function totalWaitMs({ retryCount, retryDelay }: Settings): number {
-  return retriesMs(retryCount === -1 ? Number.POSITIVE_INFINITY : retryCount, retryDelay);
+  return totalRetryMs(retryCount === -1 ? Number.POSITIVE_INFINITY : retryCount, retryDelay);
 }
 
 /** Adds jitter so colliding clients don't retry simultaneously. */
-export function retryPauseMs({ retryDelay, retryJitter }: Settings, chance: number): number {
-  return Math.max(0, retryDelay + (chance * 2 - 1) * retryJitter);
+export function retryPauseMs({ retryDelay, retryJitter }: Settings, random: number): number {
+  return Math.max(0, retryDelay + (random * 2 - 1) * retryJitter);
 }

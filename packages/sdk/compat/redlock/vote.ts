@@ -9,7 +9,7 @@ export interface Vote {
   readonly stats: Promise<ExecutionStats>;
 }
 
-export function countMajority(clients: ReadonlySet<Client>): number {
+export function majoritySize(clients: ReadonlySet<Client>): number {
   return Math.floor(clients.size / 2) + 1;
 }
 
@@ -20,34 +20,34 @@ export function countMajority(clients: ReadonlySet<Client>): number {
 export function collectVotes(
   clients: ReadonlySet<Client>,
   request: (client: Client) => Promise<void>,
-  onRefusal: (error: Error) => void,
+  onRejection: (error: Error) => void,
 ): Promise<Vote> {
   const membershipSize = clients.size;
-  const quorumSize = countMajority(clients);
+  const quorumSize = majoritySize(clients);
   const votesFor = new Set<Client>();
   const votesAgainst = new Map<Client, Error>();
-  const refused = (client: Client, thrown: Error) => {
+  const recordRejection = (client: Client, thrown: Error) => {
     const isBusy = hasCode(thrown, "timeout");
     const error = isBusy ? new ResourceLockedError(thrown.message, { cause: thrown }) : thrown;
     votesAgainst.set(client, error);
-    onRefusal(error);
+    onRejection(error);
   };
-  return new Promise((decide) => {
-    const stats = new Promise<ExecutionStats>((all) => {
-      const count = () => {
+  return new Promise((resolveVote) => {
+    const stats = new Promise<ExecutionStats>((resolveStats) => {
+      const tally = () => {
         const won = votesFor.size >= quorumSize;
         if (won || votesAgainst.size > membershipSize - quorumSize)
-          decide({ won, reasons: [...votesAgainst.values()], stats });
+          resolveVote({ won, reasons: [...votesAgainst.values()], stats });
         if (votesFor.size + votesAgainst.size === membershipSize)
-          all({ membershipSize, quorumSize, votesFor, votesAgainst });
+          resolveStats({ membershipSize, quorumSize, votesFor, votesAgainst });
       };
       for (const client of clients)
         request(client)
           .then(
             () => void votesFor.add(client),
-            (error) => refused(client, error),
+            (error) => recordRejection(client, error),
           )
-          .then(count);
+          .then(tally);
     });
   });
 }

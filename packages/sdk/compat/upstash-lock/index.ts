@@ -5,7 +5,7 @@ import type { Lease } from "../../core/lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../core/limits.ts";
 import { checkName } from "../../core/names.ts";
 import { checkKnown, checkMs } from "../../core/validate.ts";
-import { checkAtLeast, checkDelay, nameOf, retriesMs } from "../arguments.ts";
+import { checkAtLeast, checkDelay, nameOf, totalRetryMs } from "../arguments.ts";
 import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
@@ -57,7 +57,7 @@ export interface DebounceConfig {
 }
 
 /** How long `@upstash/redis` retries when the database is unreachable. */
-const RETRY_MS = 4300;
+const RETRY_WINDOW_MS = 4300;
 
 /**
  * A replacement for `Lock` from `@upstash/lock`. It waits in a queue instead of polling, tolerates lost responses, and
@@ -79,10 +79,10 @@ const RETRY_MS = 4300;
 export class Lock {
   readonly id: string;
   readonly #locks: Mutexes;
-  readonly #terms: Terms;
+  readonly #settings: Settings;
   #lease: Lease | undefined;
   /** Expected expiration on the local clock. Unlike `remainingMs()`, this doesn't subtract the drift allowance. */
-  #until = 0;
+  #expiresAt = 0;
 
   /**
    * Creates a lock. Performs no I/O.
@@ -93,7 +93,7 @@ export class Lock {
     checkName(nameOf(id));
     this.#locks = resolveLocks("Lock", redis, createMutexesFor);
     this.id = id;
-    this.#terms = parseTerms({ lease, retry }, DEFAULTS);
+    this.#settings = parseSettings({ lease, retry }, DEFAULTS);
   }
 
   /**
@@ -104,8 +104,8 @@ export class Lock {
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {
     checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
-    const { lease: ttlMs, attempts, delay } = parseTerms(config, this.#terms);
-    const waitMs = retriesMs(attempts - 1, delay);
+    const { lease: ttlMs, attempts, delay } = parseSettings(config, this.#settings);
+    const waitMs = totalRetryMs(attempts - 1, delay);
     const acquire = (waitMs: number) => this.#locks.acquire(nameOf(this.id), { ttlMs, waitMs });
     try {
       this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
@@ -116,7 +116,7 @@ export class Lock {
       this.#lease = undefined;
       return false;
     }
-    this.#until = Date.now() + ttlMs;
+    this.#expiresAt = Date.now() + ttlMs;
     return true;
   }
 
@@ -147,9 +147,9 @@ export class Lock {
     checkMs("amt", amt, 1, DAY_MS);
     const lease = this.#lease;
     if (!lease) return false;
-    const ttlMs = Math.max(lease.remainingMs(), this.#until - Date.now(), 0) + amt;
+    const ttlMs = Math.max(lease.remainingMs(), this.#expiresAt - Date.now(), 0) + amt;
     if (!(await extendTo(lease, ttlMs))) return false;
-    this.#until = Date.now() + ttlMs;
+    this.#expiresAt = Date.now() + ttlMs;
     return true;
   }
 
@@ -162,35 +162,35 @@ export class Lock {
   }
 }
 
-async function withRetries<T>(work: () => Promise<T>): Promise<T> {
-  const started = systemClock.now();
+async function withRetries<T>(fn: () => Promise<T>): Promise<T> {
+  const startedAt = systemClock.now();
   for (let tries = 0; ; tries++) {
     try {
-      return await work();
+      return await fn();
     } catch (error) {
-      if (!hasCode(error, "unavailable") || systemClock.now() - started >= RETRY_MS) throw error;
+      if (!hasCode(error, "unavailable") || systemClock.now() - startedAt >= RETRY_WINDOW_MS) throw error;
     }
     await sleep(systemClock, 50 * Math.exp(tries));
   }
 }
 
-interface Terms {
+interface Settings {
   readonly lease: number;
   readonly attempts: number;
   readonly delay: number;
 }
 
-const DEFAULTS: Terms = { lease: 10_000, attempts: 3, delay: 100 };
+const DEFAULTS: Settings = { lease: 10_000, attempts: 3, delay: 100 };
 
-function parseTerms(
+function parseSettings(
   { lease, retry = {} }: { lease?: number | undefined; retry?: RetryConfig | undefined },
-  otherwise: Terms,
-): Terms {
+  defaults: Settings,
+): Settings {
   const { attempts, delay } = checkKnown(retry, ["attempts", "delay"], "retry option");
   return {
-    lease: checkMs("lease", lease ?? otherwise.lease, MIN_TTL_MS, DAY_MS),
-    attempts: checkAtLeast("retry.attempts", attempts ?? otherwise.attempts, 1),
-    delay: checkDelay("retry.delay", delay ?? otherwise.delay),
+    lease: checkMs("lease", lease ?? defaults.lease, MIN_TTL_MS, DAY_MS),
+    attempts: checkAtLeast("retry.attempts", attempts ?? defaults.attempts, 1),
+    delay: checkDelay("retry.delay", delay ?? defaults.delay),
   };
 }
 

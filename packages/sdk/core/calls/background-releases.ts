@@ -1,5 +1,5 @@
 import { type Clock, raceTimeout, sleep } from "../clock.ts";
-import { RELEASE_WAIT_MS, releaseAfterWork } from "../lease/held-lease.ts";
+import { RELEASE_WAIT_MS, releaseAfterCallback } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { isWorkerd } from "../request-scope.ts";
 
@@ -33,7 +33,7 @@ export class BackgroundReleases {
     const release: Release = {
       name,
       startedAt: this.#clock.now(),
-      ended: releaseAfterWork(lease).then(remove, remove),
+      ended: releaseAfterCallback(lease).then(remove, remove),
     };
     this.#byName.set(name, (this.#byName.get(name) ?? new Set<Release>()).add(release));
   }
@@ -56,7 +56,7 @@ export class BackgroundReleases {
   }
 
   #remove(release: Release): void {
-    const open = this.#byName.get(release.name);
-    if (open?.delete(release) && open.size === 0) this.#byName.delete(release.name);
+    const pending = this.#byName.get(release.name);
+    if (pending?.delete(release) && pending.size === 0) this.#byName.delete(release.name);
   }
 }

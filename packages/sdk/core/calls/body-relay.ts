@@ -38,7 +38,7 @@ export class BodyRelay {
   #hasSourceEnded = false;
   #isReaderWaiting = false;
   #wake = () => {};
-  #missingBytes: number;
+  #remainingBytes: number;
   /**
    * The chunk that completes the Content-Length. It's held back, because an HTTP client treats it as the end of the
    * body.
@@ -53,7 +53,7 @@ export class BodyRelay {
     };
     this.#source.closed.then(markEnded, markEnded);
     this.#options = options;
-    this.#missingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
+    this.#remainingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
     this.body = new ReadableStream<Uint8Array<ArrayBuffer>>(
       {
         start: (output) => {
@@ -75,7 +75,7 @@ export class BodyRelay {
       const { done, value } = await this.#source.read();
       if (done) return true;
       bytes += sizeOf(value);
-      this.#pass(value);
+      this.#forward(value);
     }
     return false;
   }
@@ -105,7 +105,7 @@ export class BodyRelay {
 
   /** Ends the body once its reader has all the chunks. */
   async close(): Promise<void> {
-    this.#passLastChunk();
+    this.#flushLastChunk();
     while (this.#unread.bytes > 0) await this.#nextWake();
     this.#output?.close();
   }
@@ -119,13 +119,13 @@ export class BodyRelay {
 
   /** Returns false at the end of the source. */
   async #readBatch(stop: AbortSignal): Promise<boolean> {
-    const [maxBytes, until] = [this.#unread.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
+    const [maxBytes, deadline] = [this.#unread.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
     for (let chunks = 0; chunks < BATCH_CHUNKS; chunks++) {
       const { done, value } = await this.#source.read();
       stop.throwIfAborted();
       if (done) return false;
-      if (this.#output) this.#pass(value);
-      if (this.#unread.bytes >= maxBytes || systemClock.now() >= until) break;
+      if (this.#output) this.#forward(value);
+      if (this.#unread.bytes >= maxBytes || systemClock.now() >= deadline) break;
     }
     return true;
   }
@@ -141,26 +141,26 @@ export class BodyRelay {
     }
   }
 
-  #pass(chunk: Uint8Array): void {
+  #forward(chunk: Uint8Array): void {
     if (this.#lastChunk && chunk.byteLength === 0) return;
     // If a chunk was held back as the last one, it wasn't the last after all, so send it now. A body that `fetch` has
     // decompressed can be longer than its Content-Length.
-    this.#passLastChunk();
-    this.#missingBytes -= chunk.byteLength;
-    if (this.#missingBytes === 0) this.#lastChunk = chunk;
+    this.#flushLastChunk();
+    this.#remainingBytes -= chunk.byteLength;
+    if (this.#remainingBytes === 0) this.#lastChunk = chunk;
     else this.#send(chunk);
   }
 
-  #passLastChunk(): void {
+  #flushLastChunk(): void {
     if (this.#lastChunk) this.#send(this.#lastChunk);
     this.#lastChunk = undefined;
   }
 
   #send(chunk: Uint8Array): void {
-    const isWanted = this.#isReaderWaiting;
+    const hasWaitingReader = this.#isReaderWaiting;
     // Clear the flag before `enqueue`, which may call `pull` and set it again.
     this.#isReaderWaiting = false;
-    if (isWanted) this.#output?.enqueue(chunk);
+    if (hasWaitingReader) this.#output?.enqueue(chunk);
     else if (this.#output) this.#unread.push(chunk);
   }
 

@@ -37,7 +37,7 @@ it("ChunkQueue returns chunks unchanged and in order, and reports zero size when
         expect(queue.bytes).toBe(expected.reduce((sum, chunk) => sum + sizeOf(chunk), 0));
       }
       take(expected.length);
-      expect([queue.bytes, queue.memory]).toEqual([0, 0]);
+      expect([queue.bytes, queue.memoryBytes]).toEqual([0, 0]);
     }),
     { numRuns: 40 },
   );
@@ -46,8 +46,8 @@ it("ChunkQueue returns chunks unchanged and in order, and reports zero size when
 it("ChunkQueue has less than 20% memory overhead, even for small chunks", () => {
   const queue = new ChunkQueue();
   for (let i = 0; i < 30_000; i++) queue.push(new Uint8Array(32));
-  expect(queue.memory / queue.bytes).toBeGreaterThan(1);
-  expect(queue.memory / queue.bytes).toBeLessThan(1.2);
+  expect(queue.memoryBytes / queue.bytes).toBeGreaterThan(1);
+  expect(queue.memoryBytes / queue.bytes).toBeLessThan(1.2);
 });
 
 it("ChunkQueue copies a small view instead of retaining its whole underlying buffer", () => {

@@ -9,7 +9,7 @@ const copy = (data: Uint8Array, start?: number, end?: number) =>
 const ENTRY_OVERHEAD_BYTES = 400;
 const SHORT_CHUNK_BYTES = 1024;
 /** Packing starts after this many consecutive short chunks, so that a few of them don't take up a whole block. */
-const UNPACKED_CHUNKS = 32;
+const MAX_UNPACKED_CHUNKS = 32;
 const BLOCK_BYTES = 8192;
 
 /** One chunk, or a block of short chunks that each follow their two-byte length. */
@@ -28,7 +28,7 @@ interface Entry {
 export class ChunkQueue {
   /** The size of the content. */
   bytes = 0;
-  memory = 0;
+  memoryBytes = 0;
   #first: Entry | undefined;
   #last: Entry | undefined;
   #shortChunks = 0;
@@ -40,9 +40,10 @@ export class ChunkQueue {
   push(chunk: Uint8Array): void {
     const isBytes = chunk.BYTES_PER_ELEMENT === 1;
     this.bytes += sizeOf(chunk);
-    const isAlike = chunk.constructor === this.#last?.data.constructor;
-    this.#shortChunks = isBytes && isAlike && chunk.length <= SHORT_CHUNK_BYTES ? this.#shortChunks + 1 : 0;
-    if (this.#shortChunks > UNPACKED_CHUNKS) this.#pack(chunk);
+    const isSameType = chunk.constructor === this.#last?.data.constructor;
+    this.#shortChunks =
+      isBytes && isSameType && chunk.length <= SHORT_CHUNK_BYTES ? this.#shortChunks + 1 : 0;
+    if (this.#shortChunks > MAX_UNPACKED_CHUNKS) this.#pack(chunk);
     // A view would keep its whole buffer alive.
     else if (isBytes && chunk.length < chunk.buffer.byteLength) this.#add(copy(chunk));
     else this.#add(chunk);
@@ -59,7 +60,7 @@ export class ChunkQueue {
     }
     this.bytes -= unread ? sizeOf(chunk) : size;
     if (unread && unread.start < unread.end) return chunk;
-    this.memory -= size + ENTRY_OVERHEAD_BYTES;
+    this.memoryBytes -= size + ENTRY_OVERHEAD_BYTES;
     this.#first = next;
     if (!next) [this.#last, this.#shortChunks] = [undefined, 0];
     return chunk;
@@ -84,6 +85,6 @@ export class ChunkQueue {
     if (this.#last) this.#last.next = entry;
     else this.#first = entry;
     this.#last = entry;
-    this.memory += entry.size + ENTRY_OVERHEAD_BYTES;
+    this.memoryBytes += entry.size + ENTRY_OVERHEAD_BYTES;
   }
 }

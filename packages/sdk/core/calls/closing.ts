@@ -6,7 +6,7 @@ import { checkSignal } from "../validate.ts";
 type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 
 /** If `until` isn't a signal, `close` rejects and the client stays open. */
-export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<void> {
+export function createCloseMethod(shutdown: Shutdown): (options?: unknown) => Promise<void> {
   // `close` may be passed directly as an event listener or test hook, so it accepts any argument. Test runners would
   // mistake a visible parameter for a `done` callback or for fixtures, so the default value and `bind` hide it.
   const close = async (options: unknown = {}) => shutdown(checkSignal(Object(options).until, "until"));
@@ -14,13 +14,13 @@ export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<
 }
 
 /** Closes a lock, `once`, or job client by aborting waiting calls and rejecting new ones. */
-export class Closing {
+export class CloseController {
   readonly #createError: () => HoldfastError;
   readonly #shutdown: Shutdown;
   /** Undefined in Workers, which have no shutdown signal and can't share a controller between requests. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
   readonly signal: AbortSignal | undefined = this.#controller && polyfillSignal(this.#controller.signal);
-  #closed: Promise<void> | undefined;
+  #closePromise: Promise<void> | undefined;
 
   /** @param shutdown - Ends in-progress work. See `shutdown.ts`. */
   constructor(createError: () => HoldfastError, shutdown: Shutdown) {
@@ -32,7 +32,7 @@ export class Closing {
 
   /** @throws HoldfastError `invalid-argument` when the client is closed. */
   check(): void {
-    if (this.#closed) throw this.#createError();
+    if (this.#closePromise) throw this.#createError();
   }
 
   /** Runs a call that may wait, with a signal that also aborts when the client is closed. */
@@ -52,9 +52,9 @@ export class Closing {
     }
   }
 
-  readonly close: (options?: unknown) => Promise<void> = publicClose((until) => {
+  readonly close: (options?: unknown) => Promise<void> = createCloseMethod((until) => {
     if (this.#controller) abortWith(this.#controller, this.#createError());
-    this.#closed ??= this.#shutdown(until);
-    return this.#closed;
+    this.#closePromise ??= this.#shutdown(until);
+    return this.#closePromise;
   });
 }

@@ -10,15 +10,15 @@ import { type Emit, type EventListener, emitter } from "../events.ts";
 import { LeaseManager } from "../lease/manager.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
 import type { WaitContext } from "../queue/context.ts";
-import { WakeUps } from "../queue/wake-up-stream.ts";
+import { WakeUpStream } from "../queue/wake-up-stream.ts";
 import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
 import { chooseNamespace } from "../store/namespace.ts";
 import { defaultClock } from "../store/shared-clock.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
+import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/store-option.ts";
 import { checkKnown } from "../validate.ts";
 import { BackgroundReleases } from "./background-releases.ts";
-import { Closing } from "./closing.ts";
+import { CloseController } from "./closing.ts";
 import { shutdown } from "./shutdown.ts";
 
 /** Options for a lock client, whether it uses a store or a custom connection. */
@@ -54,7 +54,7 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly commands: Commands;
   readonly subscribe: Subscribe | undefined;
   readonly defaults: ParsedDefaults;
-  readonly closing: Closing;
+  readonly closing: CloseController;
   readonly releases: BackgroundReleases;
   canWorkInBackground(): boolean;
   /** The context for waiting and renewing. In a Worker, each request gets its own, with separate streams and timers. */
@@ -83,10 +83,10 @@ export function createContext<Commands extends LeaseCommands>(
   const background = createBackground(apiName, waitUntil);
   // Work that's shared between calls runs in the async context where the client was created. In a Worker, that context
   // is captured below instead, once per request.
-  const ownContext = isWorkerd() ? undefined : captureContext();
+  const clientAsyncContext = isWorkerd() ? undefined : captureContext();
   const current = perRequest((): WaitContext<Commands> => {
     warnWithoutWaitUntil(apiName, waitUntil);
-    const shared = ownContext ?? captureContext();
+    const shared = clientAsyncContext ?? captureContext();
     const manager = new LeaseManager(clock, emit, commands, background, shared);
     const channel = wakeUpChannel(randomToken(clock));
     manager.onHandOver = onHandOver;
@@ -95,14 +95,17 @@ export function createContext<Commands extends LeaseCommands>(
       emit,
       commands,
       manager,
-      awaited: new Set(),
+      awaitedNames: new Set(),
       health: {},
-      wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => manager.leases.size > 0, shared }),
+      wakeUps: new WakeUpStream(clock, subscribe, channel, {
+        isHolding: () => manager.leases.size > 0,
+        shared,
+      }),
       channel: subscribe && channel,
       owner,
     };
   });
-  const closing = new Closing(
+  const closing = new CloseController(
     () => invalid("this lock client is closed. Create a new one."),
     async (until) => shutdown(current().manager, until),
   );
@@ -130,7 +133,7 @@ export function connectToStore<Commands extends LeaseCommands>(
   createCommands: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
   const store = chooseStore(apiName, options);
-  checkKnown(options, [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS], `${apiName} option`);
+  checkKnown(options, [...STORE_OPTION_NAMES, "namespace", ...CLIENT_OPTIONS], `${apiName} option`);
   const namespace = chooseNamespace(apiName, store, options.namespace);
   return {
     maker: apiName,

@@ -22,7 +22,7 @@ export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer
  * Each encoding that at least one runtime decodes, and the first bytes of data in that encoding. Brotli data has no
  * fixed first bytes.
  */
-const SIGNATURES = new Map([
+const MAGIC_BYTES = new Map([
   ["gzip", [0x1f, 0x8b]],
   ["x-gzip", [0x1f, 0x8b]],
   ["deflate", [0x78]],
@@ -31,8 +31,8 @@ const SIGNATURES = new Map([
 ]);
 
 /** Limits how long inspecting the body delays the headers, since an event stream can stay idle for a long time. */
-const FIRST_EVENT_MS = 1000;
-const INSPECT_BYTES = 1_048_576;
+const FIRST_EVENT_TIMEOUT_MS = 1000;
+const MAX_INSPECT_BYTES = 1_048_576;
 
 /** The bodies of copies, which may have lost their Transfer-Encoding. Bodies survive when middleware copies a response. */
 const chunkedBodies = /* @__PURE__ */ new WeakSet<object>();
@@ -43,7 +43,7 @@ export function isChunked({ headers, body }: Response): boolean {
 }
 
 /** Builds a copy of `original` that `isChunked` still recognizes. */
-export function copyOf(original: Response, { body, head }: ResponseParts): Response {
+export function copyResponse(original: Response, { body, head }: ResponseParts): Response {
   if (isChunked(original)) chunkedBodies.add(body);
   return new Response(body, head);
 }
@@ -57,7 +57,7 @@ function encodingsOf({ headers }: Response): string[] {
  * workerd, which reads Content-Encoding and compresses the body again.
  */
 export function mayBeDecoded(response: Response): boolean {
-  return !!response.url && encodingsOf(response).every((name) => SIGNATURES.has(name)) && !isWorkerd();
+  return !!response.url && encodingsOf(response).every((name) => MAGIC_BYTES.has(name)) && !isWorkerd();
 }
 
 /** Bun and Deno also report a Node version. */
@@ -81,8 +81,8 @@ export async function partsToCopy(response: Response, body: Body, stop: AbortSig
   // Node always decodes, except that older versions don't support zstd.
   if (isNode() && !encodingsOf(response).includes("zstd")) return { body, head };
 
-  const [inspected, rest] = body.tee();
-  const reader = inspected.getReader();
+  const [inspectedBranch, rest] = body.tee();
+  const reader = inspectedBranch.getReader();
   const cancel = () => void reader.cancel().catch(() => {});
   const stopListening = onAbort(stop, cancel);
   const wasDecoded = await isDecoded(response, reader).catch(() => false);
@@ -96,14 +96,16 @@ async function isDecoded(
   reader: ReadableStreamDefaultReader<Uint8Array>,
 ): Promise<boolean> {
   const isEventStream = /^text\/event-stream/i.test(response.headers.get("content-type") ?? "");
-  const first = reader.read();
-  const start = (await (isEventStream ? raceTimeout(systemClock, FIRST_EVENT_MS, first, undefined) : first))
-    ?.value;
-  const signature = SIGNATURES.get(encodingsOf(response).at(-1) ?? "");
+  const firstRead = reader.read();
+  const firstChunk = (
+    await (isEventStream ? raceTimeout(systemClock, FIRST_EVENT_TIMEOUT_MS, firstRead, undefined) : firstRead)
+  )?.value;
+  const magicBytes = MAGIC_BYTES.get(encodingsOf(response).at(-1) ?? "");
   // For an empty body or an idle event stream, assume it was decoded.
-  if (!start || isText(start) || signature?.some((byte, index) => start[index] !== byte)) return true;
+  if (!firstChunk || isText(firstChunk) || magicBytes?.some((byte, index) => firstChunk[index] !== byte))
+    return true;
   const length = Number(response.headers.get("content-length") ?? Number.NaN);
-  return length <= INSPECT_BYTES && hasOtherLength(reader, length - start.length);
+  return length <= MAX_INSPECT_BYTES && hasDifferentLength(reader, length - firstChunk.length);
 }
 
 /** Valid UTF-8 implies a decoded body, because compressed data is practically never valid UTF-8. */
@@ -116,14 +118,14 @@ function isText(bytes: Uint8Array): boolean {
   }
 }
 
-async function hasOtherLength(
+async function hasDifferentLength(
   reader: ReadableStreamDefaultReader<Uint8Array>,
   length: number,
 ): Promise<boolean> {
-  for (let missing = length; missing >= 0; ) {
+  for (let remaining = length; remaining >= 0; ) {
     const { done, value } = await reader.read();
-    if (done) return missing > 0;
-    missing -= value.length;
+    if (done) return remaining > 0;
+    remaining -= value.length;
   }
   return true;
 }

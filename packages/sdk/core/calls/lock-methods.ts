@@ -1,7 +1,7 @@
 import type { Target } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import { nest } from "../lease/nested.ts";
+import { createNestedLease } from "../lease/nested.ts";
 import {
   type AcquireOptions,
   checkTryOptions,
@@ -56,7 +56,7 @@ interface ParsedCall {
   readonly options: ParsedOptions;
 }
 
-export function lockVerbs(context: ClientContext, createTarget: CreateTarget): LockVerbs {
+export function createLockMethods(context: ClientContext, createTarget: CreateTarget): LockVerbs {
   return {
     acquire: (input) => acquireLock(context, createTarget, input),
     tryAcquire: (input) => tryAcquireLock(context, createTarget, input),
@@ -128,7 +128,7 @@ function acquireOrNest<Result>(
   acquireFn: AcquireFn<Result>,
 ): Promise<Result | Lease> {
   if (options.within === undefined) return acquireFromStore(context, target, options, acquireFn);
-  return nest(context.current.manager, options.within, target, options.signal);
+  return createNestedLease(context.current.manager, options.within, target, options.signal);
 }
 
 export function acquireFromStore<Result>(

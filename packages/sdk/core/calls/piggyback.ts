@@ -1,8 +1,8 @@
 import type {
   AcquireArguments,
-  AcquiredWith,
+  AcquireReplyWithWork,
   ReleaseArguments,
-  ReleasedWith,
+  ReleaseReplyWithWork,
 } from "../commands/piggyback.ts";
 import { mutex } from "../commands/target.ts";
 import { HoldfastError, invalid } from "../errors.ts";
@@ -16,8 +16,8 @@ import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";
 // Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback.ts`). Used by `update` and
 // `once`.
 
-export type AcquireWork<T> = (...acquire: AcquireArguments) => Promise<AcquiredWith<T>>;
-export type ReleaseWork<T> = (...release: ReleaseArguments) => Promise<ReleasedWith<T>>;
+export type SendAcquireWithWork<T> = (...acquireArgs: AcquireArguments) => Promise<AcquireReplyWithWork<T>>;
+export type SendReleaseWithWork<T> = (...releaseArgs: ReleaseArguments) => Promise<ReleaseReplyWithWork<T>>;
 
 export interface LeaseWithWork<T> {
   /** `null` if the work got its result without the lock, or a non-waiting call found the lock busy. */
@@ -42,11 +42,11 @@ export async function acquireWith<T>(
   name: string,
   options: ParsedOptions,
   acquireFn: AcquireFn<HeldLease | null>,
-  send: AcquireWork<T>,
+  send: SendAcquireWithWork<T>,
 ): Promise<LeaseWithWork<T>> {
   let work: T | undefined;
-  const sendAcquire: ParsedOptions["sendAcquire"] = async (...acquire) => {
-    const reply = await send(...acquire);
+  const sendAcquire: ParsedOptions["sendAcquire"] = async (...acquireArgs) => {
+    const reply = await send(...acquireArgs);
     work = reply.work;
     if (reply.lock === "skipped") throw new SkippedError();
     return reply.lock;
@@ -66,9 +66,9 @@ export async function acquireWith<T>(
  *
  * @throws HoldfastError `invalid-argument` if the lease was already released.
  */
-export async function releaseWith<T>(lease: Lease, send: ReleaseWork<T>): Promise<T> {
+export async function releaseWith<T>(lease: Lease, send: SendReleaseWithWork<T>): Promise<T> {
   const { name, fence, leaseState } = lease as HeldLease;
-  let reply: ReleasedWith<T> | undefined;
+  let reply: ReleaseReplyWithWork<T> | undefined;
   await (lease as HeldLease).releaseWith(async (options) => {
     reply = await send({ name, fence }, leaseState.terms.claim, options);
     return reply.wasHeld;
@@ -105,7 +105,7 @@ export function tryAcquireWith<T>(
   { close }: Client,
   name: string,
   options: TryAcquireOptions,
-  send: AcquireWork<T>,
+  send: SendAcquireWithWork<T>,
   mayCancel?: Promise<boolean>,
 ): Promise<LeaseWithWork<T>> {
   const context = contexts.get(close) as ClientContext;

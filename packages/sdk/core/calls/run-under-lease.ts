@@ -1,10 +1,10 @@
 import { WORKER_WAIT_UNTIL_HINT } from "../background.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
-import { keepAlive, releaseAfterWork } from "../lease/held-lease.ts";
+import { keepAlive, releaseAfterCallback } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { outermost } from "../lease/nested.ts";
+import { getOutermostLease } from "../lease/nested.ts";
 import { checkRelease, type ReleaseMode } from "../lease/options.ts";
-import { beginWork } from "../lease/start-callback.ts";
+import { startCallback } from "../lease/start-callback.ts";
 import type { ClientContext } from "./context.ts";
 
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
@@ -47,27 +47,27 @@ export async function runUnderLease<T>(
   release: ReleaseMode,
   fn: (lease: Lease) => T | Promise<T>,
 ): Promise<T> {
-  const outer = outermost(lease);
+  const outerLease = getOutermostLease(lease);
   // Keep a Node process alive, since `fn` may be waiting only on `lease.signal`.
-  const letExit = keepAlive(outer);
-  // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback. `beginWork`
+  const stopKeepAlive = keepAlive(outerLease);
+  // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback. `startCallback`
   // only counts callbacks whose lease will be released, and a nested lease ends without a release.
-  const nestedWork = outer === lease ? 0 : 1;
-  outer.leaseState.openWork += nestedWork;
-  let isAwaited = release !== "background";
+  const nestedCallbacks = outerLease === lease ? 0 : 1;
+  outerLease.leaseState.openWork += nestedCallbacks;
+  let awaitsRelease = release !== "background";
   try {
-    // Check here, because `beginWork` doesn't check or extend nested leases.
-    outer.checkHeld();
-    return await beginWork(lease, () => fn(lease));
+    // Check here, because `startCallback` doesn't check or extend nested leases.
+    outerLease.checkHeld();
+    return await startCallback(lease, () => fn(lease));
   } catch (error) {
     // After an error, await the release even in background mode. Otherwise, an uncaught error would end the process
     // before the release finishes.
-    isAwaited = true;
+    awaitsRelease = true;
     throw restoreAbortReason(error, lease.signal);
   } finally {
-    letExit();
-    outer.leaseState.openWork -= nestedWork;
-    if (isAwaited) await releaseAfterWork(lease);
+    stopKeepAlive();
+    outerLease.leaseState.openWork -= nestedCallbacks;
+    if (awaitsRelease) await releaseAfterCallback(lease);
     else context.releases.start(lease);
   }
 }

@@ -5,16 +5,16 @@ import { RELEASE_WAIT_MS } from "../lease/held-lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import type { LeaseManager } from "../lease/manager.ts";
 import { releaseLater } from "../lease/release.ts";
-import { FINISHED_WAIT_MS } from "../store/retry.ts";
+import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
 
-// How `close()` handles each lease. The deadline is when `until` aborts, or after FINISH_MS if `until` isn't set. A
-// follower is a `once` call or job that was given the lease's signal.
+// How `close()` handles each lease. The deadline is when `until` aborts, or after GRACE_PERIOD_MS if `until` isn't
+// set. A follower is a `once` call or job that was given the lease's signal.
 //
 //   Running under the lease              Signal aborts      Released no later than
 //   nothing we can detect                immediately        immediately
 //   a callback, as in `request`          immediately        the deadline
 //   a follower                           immediately        the deadline
-//   a callback whose result is stored    at the deadline    CLEAN_UP_MS after the deadline
+//   a callback whose result is stored    at the deadline    CLEANUP_MS after the deadline
 //
 // These rules are documented in docs/guides/locks.md and must not change. Work that doesn't fit them needs a later
 // `until`.
@@ -23,33 +23,33 @@ import { FINISHED_WAIT_MS } from "../store/retry.ts";
  * The default time for work to finish. Platforms kill a process seconds after asking it to stop (5 seconds on Deno
  * Deploy).
  */
-const FINISH_MS = 4000;
-const CLEAN_UP_MS = 500;
+const GRACE_PERIOD_MS = 4000;
+const CLEANUP_MS = 500;
 const POLL_MS = 10;
 
 /** Returns a `clock.now()` timestamp, or `Infinity` while it depends on a signal that hasn't aborted. */
 type GetDeadline = () => number;
 
 export function closeDeadline(clock: Clock, until: AbortSignal | undefined): GetDeadline {
-  let at = until ? Number.POSITIVE_INFINITY : clock.now() + FINISH_MS;
-  const end = () => {
-    at = clock.now();
+  let deadline = until ? Number.POSITIVE_INFINITY : clock.now() + GRACE_PERIOD_MS;
+  const expireNow = () => {
+    deadline = clock.now();
   };
-  if (until?.aborted) end();
-  else onAbort(until, end);
-  return () => at;
+  if (until?.aborted) expireNow();
+  else onAbort(until, expireNow);
+  return () => deadline;
 }
 
 /** Ends all of a client's leases. @throws HoldfastError `unavailable` if any couldn't be released in time. */
 export async function shutdown(manager: LeaseManager, until: AbortSignal | undefined): Promise<void> {
   const { clock } = manager;
-  const started = clock.now();
+  const startedAt = clock.now();
   const finishBy = closeDeadline(clock, until);
   const releaseBy = await endLeases(clock, finishBy, manager.leases, (lease) => releaseLater(manager, lease));
   manager.renewer.stopAll();
   // Also wait for cleanup after failed or canceled calls. Those calls didn't return a lease, so their cleanup gets less
   // time, and `close()` doesn't throw if it's unfinished.
-  const isCleaningUp = () => manager.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
+  const isCleaningUp = () => manager.cleanUp.size > 0 && clock.now() < startedAt + POST_CALLBACK_WAIT_MS;
   await waitWhile(clock, releaseBy, () => manager.openReleases > 0 || isCleaningUp());
   if (manager.openReleases > 0)
     throw new HoldfastError("unavailable", "the store didn't respond, so the remaining leases will expire.");
@@ -67,7 +67,7 @@ export async function endLeases(
   leases: ReadonlySet<LeaseState>,
   release: (lease: LeaseState) => unknown,
 ): Promise<GetDeadline> {
-  const started = clock.now();
+  const startedAt = clock.now();
 
   /** Returns whether any leases remain. */
   function releaseExcept(
@@ -92,26 +92,31 @@ export async function endLeases(
     return keptAny;
   }
 
-  const letFinish = () =>
+  const releaseIdle = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // A running callback gets at least CLEAN_UP_MS after it's asked to stop, even if the deadline had already passed by
+  // A running callback gets at least CLEANUP_MS after it's asked to stop, even if the deadline had already passed by
   // then. That can happen when several clients are closed in sequence with the same `until`.
-  const cleansUp = (lease: LeaseState) =>
-    lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
-  const letCleanUp = () => releaseExcept((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
-  letFinish();
+  const needsCleanupTime = (lease: LeaseState) =>
+    lease.storesResult || (lease.openWork > 0 && clock.now() < startedAt + CLEANUP_MS);
+  const releaseCleanedUp = () =>
+    releaseExcept((lease) => needsCleanupTime(lease) || isWriting(lease), { isTimeUp: true });
+  releaseIdle();
   // Let in-flight calls settle: canceled waits leave their queues, and received grants become leases.
   await sleep(clock, POLL_MS);
-  await waitWhile(clock, finishBy, letFinish);
+  await waitWhile(clock, finishBy, releaseIdle);
   const finishedAt = clock.now();
-  await waitWhile(clock, () => finishedAt + CLEAN_UP_MS, letCleanUp);
+  await waitWhile(clock, () => finishedAt + CLEANUP_MS, releaseCleanedUp);
   releaseExcept(isWriting, { isTimeUp: true });
   // Allow a round trip for the release, even if a callback ran until the deadline.
   return () => Math.max(finishBy(), finishedAt + RELEASE_WAIT_MS);
 }
 
-export async function waitWhile(clock: Clock, end: GetDeadline, condition: () => boolean): Promise<void> {
-  while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
+export async function waitWhile(
+  clock: Clock,
+  getDeadline: GetDeadline,
+  condition: () => boolean,
+): Promise<void> {
+  while (clock.now() < getDeadline() && condition()) await sleep(clock, POLL_MS);
 }
 
 /**

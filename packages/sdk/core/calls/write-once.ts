@@ -1,8 +1,8 @@
 import type { WritingCommands } from "../commands/piggyback.ts";
-import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLock } from "../errors.ts";
+import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
-import { requestFailed } from "../store/redact.ts";
-import { type ReleaseWork, releaseWith } from "./piggyback.ts";
+import { requestFailedMessage } from "../store/redact.ts";
+import { releaseWith, type SendReleaseWithWork } from "./piggyback.ts";
 
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 
@@ -13,7 +13,7 @@ export interface UnknownOutcomeText {
   readonly stopped: string;
 }
 
-const LEASE_ENDED = "the write was retried, but the lease had already ended.";
+const LEASE_ENDED_MESSAGE = "the write was retried, but the lease had already ended.";
 
 /**
  * Returns the reply if it confirms the writes or reports a script-specific failure.
@@ -25,18 +25,19 @@ export async function writeOnce<T extends { readonly status: string }>(
   { reportsRetries }: WritingCommands,
   lease: HeldLease,
   messages: UnknownOutcomeText,
-  send: ReleaseWork<T>,
+  send: SendReleaseWithWork<T>,
 ): Promise<T> {
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
   if (state.isGivenUp) throw lease.signal.reason;
-  const unknownOutcome = (cause: unknown) => withLock(unknownOutcomeError(messages, cause), names);
+  const unknownOutcome = (cause: unknown) => withLockNames(unknownOutcomeError(messages, cause), names);
   /** If true, an earlier request may have applied the writes. */
   let wasRetried = false;
   const onRetry = () => {
     wasRetried = true;
   };
-  const sendOnce: ReleaseWork<T> = (held, claim, options) => send(held, claim, { ...options, onRetry });
+  const sendOnce: SendReleaseWithWork<T> = (heldLock, claim, options) =>
+    send(heldLock, claim, { ...options, onRetry });
   let reply: T;
   try {
     reply = await releaseWith(lease, (...request) =>
@@ -60,7 +61,7 @@ export async function writeOnce<T extends { readonly status: string }>(
   if (status !== "lost") return reply;
   // The lease had ended, and the script found no receipt of an earlier write. If we retried, an earlier request may
   // have applied the writes anyway: an interrupted script leaves no receipt, and the database can lose a receipt.
-  if (wasRetried) throw unknownOutcome(LEASE_ENDED);
+  if (wasRetried) throw unknownOutcome(LEASE_ENDED_MESSAGE);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
 
@@ -84,6 +85,6 @@ function isRejectedBeforeWrite(error: unknown): boolean {
 
 function unknownOutcomeError({ outcome }: UnknownOutcomeText, cause: unknown): HoldfastError {
   if (typeof cause === "string") return new HoldfastError("unknown-outcome", `${outcome} Cause: ${cause}`);
-  const why = cause instanceof HoldfastError ? cause.message : requestFailed(cause);
-  return new HoldfastError("unknown-outcome", `${outcome} Cause: ${why}`, { cause });
+  const causeText = cause instanceof HoldfastError ? cause.message : requestFailedMessage(cause);
+  return new HoldfastError("unknown-outcome", `${outcome} Cause: ${causeText}`, { cause });
 }

@@ -14,7 +14,7 @@ export type BatchKind = "read" | "write";
 /** A script must finish within Upstash's time limit of about 250 ms. */
 const MAX_COMMANDS = 1000;
 /** Lua passes command arguments on its stack, which is small on some servers. */
-const MAX_WORDS = 1000;
+const MAX_COMMAND_LENGTH = 1000;
 /** ioredis spreads a request into a single function call, and V8 allows about 100,000 arguments. */
 const MAX_TOTAL_ARGUMENTS = 20_000;
 
@@ -33,11 +33,11 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
     );
   const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
   for (const [i, command] of commands.entries()) {
-    const { words, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
-    batch.names.push(words[0] as string);
-    const letters = words.map((_, at) => (isKey(at, words) ? "k" : "a"));
-    batch.args.push(letters.join(""), ...words.map((word, at) => (letters[at] === "k" ? "" : word)));
-    batch.keys.push(...words.filter((_, at) => letters[at] === "k"));
+    const { argv, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
+    batch.names.push(argv[0] as string);
+    const argKinds = argv.map((_, index) => (isKey(index, argv) ? "k" : "a"));
+    batch.args.push(argKinds.join(""), ...argv.map((value, index) => (argKinds[index] === "k" ? "" : value)));
+    batch.keys.push(...argv.filter((_, index) => argKinds[index] === "k"));
   }
   return batch;
 }
@@ -57,32 +57,34 @@ function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readon
     throw invalid(
       `${label} is ${name}, a write command. Reads may be retried, so have your callback return the write instead.`,
     );
-  const named = `${label} (${name})`;
-  const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
-  checkLength(named, words, rule.arity);
-  checkSyntax(named, words);
-  return { words, isKey: rule.isKey };
+  const namedLabel = `${label} (${name})`;
+  const argv = [name, ...args.map((arg, i) => toArgString(arg, i + 1, namedLabel))];
+  checkLength(namedLabel, argv, rule.arity);
+  checkSyntax(namedLabel, argv);
+  return { argv, isKey: rule.isKey };
 }
 
 function checkLength(label: string, [, ...args]: readonly string[], arity: number): void {
-  const needed = Math.abs(arity) - 1;
-  if (args.length < needed || (arity > 0 && args.length > needed))
+  const minArgs = Math.abs(arity) - 1;
+  if (args.length < minArgs || (arity > 0 && args.length > minArgs))
     throw invalid(
-      `${label} has ${args.length} arguments, but needs ${needed}${arity < 0 ? " or more" : ""}.`,
+      `${label} has ${args.length} arguments, but needs ${minArgs}${arity < 0 ? " or more" : ""}.`,
     );
-  if (args.length >= MAX_WORDS)
-    throw invalid(`${label} has more than ${MAX_WORDS - 1} arguments; split it into multiple commands.`);
+  if (args.length >= MAX_COMMAND_LENGTH)
+    throw invalid(
+      `${label} has more than ${MAX_COMMAND_LENGTH - 1} arguments; split it into multiple commands.`,
+    );
 }
 
-function toWord(arg: unknown, at: number, label: string): string {
+function toArgString(arg: unknown, index: number, label: string): string {
   if (typeof arg === "number" && Number.isFinite(arg)) return String(arg);
   if (typeof arg !== "string") {
-    const found = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
+    const description = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
     throw invalid(
-      `argument ${at} of ${label} is ${found}. Pass a finite number or a string (use String or JSON.stringify).`,
+      `argument ${index} of ${label} is ${description}. Pass a finite number or a string (use String or JSON.stringify).`,
     );
   }
   if (/\p{Cs}/u.test(arg))
-    throw invalid(`argument ${at} of ${label} has a lone surrogate, which Redis cannot store.`);
+    throw invalid(`argument ${index} of ${label} has a lone surrogate, which Redis cannot store.`);
   return arg;
 }

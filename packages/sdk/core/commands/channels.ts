@@ -10,11 +10,11 @@ export function wakeUpChannel(token: string): string {
 
 /** Returns the channel that announces when a latch opens. */
 export function latchChannel(name: string): string {
-  const plain = name.replace(
+  const escaped = name.replace(
     /[^A-Za-z0-9-]/g,
-    (unit) => `_${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
+    (codeUnit) => `_${codeUnit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-  return `latch:${plain}`;
+  return `latch:${escaped}`;
 }
 
 /** Returns the latch name for a channel, or `undefined` if it isn't a latch channel. */
@@ -24,8 +24,8 @@ export function latchNameOf(channel: string): string | undefined {
     .slice("latch:".length)
     .replace(/_([0-9a-f]{4})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
   // Require the canonical encoding, since any other would be a different channel.
-  const known = name.length > 0 && name.length <= MAX_NAME_LENGTH && latchChannel(name) === channel;
-  return known ? name : undefined;
+  const isCanonical = name.length > 0 && name.length <= MAX_NAME_LENGTH && latchChannel(name) === channel;
+  return isCanonical ? name : undefined;
 }
 
 /** Checks whether a value is a Holdfast channel name without a namespace. */
@@ -33,6 +33,6 @@ export function isChannel(value: unknown): value is string {
   return typeof value === "string" && (/^wake:[\w-]{22}$/.test(value) || latchNameOf(value) !== undefined);
 }
 
-export function storedChannel(namespace: string, channel: string): string {
+export function namespacedChannel(namespace: string, channel: string): string {
   return `${namespace}:${channel}`;
 }

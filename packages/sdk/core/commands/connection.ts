@@ -2,7 +2,7 @@ import type { Clock } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { wrongClient } from "../store/adapters.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { storedChannel } from "./channels.ts";
+import { namespacedChannel } from "./channels.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import type { Claim } from "./target.ts";
@@ -49,6 +49,6 @@ export function subscribeTo(store: Store, namespace: string): Subscribe | undefi
   return (
     subscribe &&
     ((channel, onMessage, signal) =>
-      subscribe.call(store, storedChannel(namespace, channel), onMessage, signal))
+      subscribe.call(store, namespacedChannel(namespace, channel), onMessage, signal))
   );
 }

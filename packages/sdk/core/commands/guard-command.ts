@@ -1,8 +1,8 @@
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions, Store } from "../store/store.ts";
-import { decodeInteger, list, malformedReplyError, text } from "./replies.ts";
+import { decodeInteger, decodeList, decodeString, malformedReplyError } from "./replies.ts";
 import { guardScript } from "./scripts.generated.ts";
-import { isIntact, NOT_TEXT } from "./utf8-check.ts";
+import { isIntactUtf8, NOT_UTF8_MESSAGE } from "./utf8-check.ts";
 
 export type GuardAction =
   | { readonly type: "get" }
@@ -47,15 +47,15 @@ export function guardCommand(store: Store): GuardCommand {
     // rejected, so for a read, the number must be higher than the caller's token.
     if (!Array.isArray(reply))
       return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
-    const [status, found = null, measure] = list(reply);
+    const [status, storedValue = null, utf8Counts] = decodeList(reply);
     if (status === "kind")
       throw new HoldfastError("kind-mismatch", `key ${JSON.stringify(fenceKey)} holds unrecognized data.`);
     if (!isRead || status !== "found") throw malformedReplyError();
-    if (!isIntact(found, measure))
+    if (!isIntactUtf8(storedValue, utf8Counts))
       throw new HoldfastError(
         "kind-mismatch",
-        `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Store binary data as base64.`,
+        `the value of ${JSON.stringify(key)} ${NOT_UTF8_MESSAGE}. Store binary data as base64.`,
       );
-    return { fence, value: found === null ? null : text(found) };
+    return { fence, value: storedValue === null ? null : decodeString(storedValue) };
   };
 }

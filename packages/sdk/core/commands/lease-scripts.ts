@@ -54,8 +54,8 @@ function leaseScripts(
     rows: readonly Row[],
     request: (names: string[], group: readonly [Row, ...Row[]]) => Promise<number[]>,
   ) => {
-    const [only] = rows;
-    if (only && rows.length === 1) return request([only.name], [only]);
+    const [firstRow] = rows;
+    if (firstRow && rows.length === 1) return request([firstRow.name], [firstRow]);
     const listNames = (group: readonly Row[]) => group.map(({ name }) => name);
     return perSlot(
       store,
@@ -95,8 +95,14 @@ function leaseScripts(
       return sendPerSlot(leases, async (names, group) => {
         const args = group.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
         if (group.some(({ minFence }) => minFence)) args.push(...group.map(({ minFence }) => minFence ?? 0));
-        const all = group.length === leases.length;
-        const reply = await run(extendScript, "extend", names, args, all ? options : multiOptions);
+        const coversAllLeases = group.length === leases.length;
+        const reply = await run(
+          extendScript,
+          "extend",
+          names,
+          args,
+          coversAllLeases ? options : multiOptions,
+        );
         return decodeNumbers(reply, names.length, -1);
       });
     },
@@ -105,7 +111,7 @@ function leaseScripts(
         const args = [attempt, owner, ...group.map((lease) => lease.fence)];
         return decodeNumbers(await run(releaseScript, "release", names, args, options), names.length);
       });
-      return released.every((one) => one === 1);
+      return released.every((result) => result === 1);
     },
     takeBack(targets, claim, terms, options) {
       const orphans = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));

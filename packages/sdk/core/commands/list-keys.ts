@@ -1,7 +1,7 @@
 import { keyPattern, parseName } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import type { NamePage, NameQuery } from "./lock-commands.ts";
-import { decodeTexts } from "./replies.ts";
+import { decodeStrings } from "./replies.ts";
 import { listKeysScript } from "./scripts.generated.ts";
 
 /** Lists the names in a namespace, including any that aren't locks. */
@@ -22,7 +22,7 @@ export async function scanKeys(
   count: number,
   options: RunOptions,
 ): Promise<string[]> {
-  return decodeTexts(
+  return decodeStrings(
     store.scan
       ? await store.scan(cursor, pattern, count, options)
       : await store.run(listKeysScript, [], [cursor, pattern, String(count)], options),

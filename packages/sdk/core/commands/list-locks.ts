@@ -1,4 +1,4 @@
-import { buildKeys, checkListStart, checkNamespace, keyPattern, parseName } from "../names.ts";
+import { buildKeys, checkNamespace, checkPrefixAndCursor, keyPattern, parseName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { checkKnown, checkSignal, checkWhole } from "../validate.ts";
 import { isCommandStore } from "./command-store.ts";
@@ -7,13 +7,13 @@ import { scanKeys } from "./list-keys.ts";
 import type { ListedLock } from "./records.ts";
 import {
   decodeInteger,
+  decodeList,
   decodeLockKind,
   decodeMetadata,
   decodeMode,
   decodeOptionalTime,
   decodeRows,
-  list,
-  text,
+  decodeString,
 } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
@@ -68,19 +68,19 @@ export async function listLocks(
   } = checkKnown(options, ["prefix", "cursor", "limit", "signal"], "listLocks option");
   checkStore("listLocks", store);
   checkNamespace(namespace);
-  checkListStart(prefix, cursor);
+  checkPrefixAndCursor(prefix, cursor);
   checkWhole("limit", limit, 1, 100);
   checkSignal(signal);
 
   const run = scriptCaller(store, namespace, undefined);
   const pattern = keyPattern(namespace, prefix);
-  const last = (next: string) => (next === "0" ? undefined : next);
+  const toNextCursor = (next: string) => (next === "0" ? undefined : next);
   if (!store.scan || store.scriptsScan)
     try {
-      const once = { signal, retryWhile: () => !store.scan };
-      const reply = await run(listLocksScript, "inspect", [], [cursor, pattern, limit], once);
+      const runOptions = { signal, retryWhile: () => !store.scan };
+      const reply = await run(listLocksScript, "inspect", [], [cursor, pattern, limit], runOptions);
       const page = decodePage(namespace, reply);
-      return { locks: page.locks, cursor: last(page.cursor) };
+      return { locks: page.locks, cursor: toNextCursor(page.cursor) };
     } catch (error) {
       // Fall back to SCAN, because scripts may be restricted to their declared keys.
       if (!store.scan || signal?.aborted || (error as Error).name !== "HoldfastError") throw error;
@@ -91,7 +91,7 @@ export async function listLocks(
   const names = [...new Set(keys)]
     .filter((key) => buildKeys(namespace, parseName(namespace, key))[0] === key)
     .map((key) => parseName(namespace, key));
-  return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: last(next) };
+  return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: toNextCursor(next) };
 }
 
 export async function listNamedLocks(
@@ -102,35 +102,38 @@ export async function listNamedLocks(
 ): Promise<ListedLock[]> {
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
   const run = scriptCaller(store, namespace, undefined);
-  const locks = await perSlot(store, names, createSlotLookup(store, namespace), async (some) => {
-    const page = decodePage(namespace, await run(listLocksScript, "inspect", some, ["0", "", 1], options));
-    const found = new Map(page.locks.map((lock) => [lock.name, lock]));
-    return some.map((name) => found.get(name));
+  const locks = await perSlot(store, names, createSlotLookup(store, namespace), async (slotNames) => {
+    const page = decodePage(
+      namespace,
+      await run(listLocksScript, "inspect", slotNames, ["0", "", 1], options),
+    );
+    const locksByName = new Map(page.locks.map((lock) => [lock.name, lock]));
+    return slotNames.map((name) => locksByName.get(name));
   });
   return locks.filter((lock) => lock !== undefined);
 }
 
 /** Columns returned by `list-locks.lua`. `hash` is empty if there's no holder. */
 const COLUMNS = {
-  key: text,
+  key: decodeString,
   kind: decodeLockKind,
   capacity: decodeInteger,
   used: decodeInteger,
   holders: decodeInteger,
   waiting: decodeInteger,
   lastFence: decodeInteger,
-  hash: text,
+  hash: decodeString,
   expiry: decodeInteger,
   fence: decodeInteger,
-  mode: text,
-  metadata: text,
+  mode: decodeString,
+  metadata: decodeString,
   renewedAt: decodeOptionalTime,
 };
 
 function decodePage(namespace: string, reply: Reply): { cursor: string; locks: ListedLock[] } {
-  const [cursor, now, lines] = list(reply);
+  const [cursor, now, rows] = decodeList(reply);
   const serverNow = decodeInteger(now);
-  const locks = decodeRows(COLUMNS, lines).flatMap(
+  const locks = decodeRows(COLUMNS, rows).flatMap(
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.
@@ -146,5 +149,5 @@ function decodePage(namespace: string, reply: Reply): { cursor: string; locks: L
       return { name, kind, ...lock, serverNow, holder: holder || undefined };
     },
   );
-  return { cursor: text(cursor), locks };
+  return { cursor: decodeString(cursor), locks };
 }

@@ -1,7 +1,7 @@
 import type { Emit } from "../events.ts";
 import { cancellationKeys } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { latchChannel, storedChannel } from "./channels.ts";
+import { latchChannel, namespacedChannel } from "./channels.ts";
 import { isCommandStore } from "./command-store.ts";
 import { leaseCommands } from "./lease-scripts.ts";
 import { listNames } from "./list-keys.ts";
@@ -13,8 +13,8 @@ import {
   decodeFlag,
   decodeInspect,
   decodeInteger,
+  decodeList,
   type InspectReply,
-  list,
 } from "./replies.ts";
 import { checkReadable, isUnreadable, scriptCaller } from "./script-caller.ts";
 import {
@@ -32,22 +32,22 @@ import { transactionCommands } from "./transaction-commands.ts";
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
-  const lease = leaseCommands(store, namespace, emit);
+  const baseCommands = leaseCommands(store, namespace, emit);
   const inspect: LockCommands["inspect"] = async (name, limit, options) =>
     decodeInspect(await run(inspectScript, "inspect", [name], [limit], options));
   return {
-    ...lease,
+    ...baseCommands,
     transactions: transactionCommands(store, namespace, run, workScripts(store, namespace, emit, run)),
     async acquireAll(names, claim, terms, options) {
-      const apart = { status: "apart" } as const;
-      if (new Set(names.map(lease.slotOf)).size > 1) return apart;
+      const crossSlotReply = { status: "apart" } as const;
+      if (new Set(names.map(baseCommands.slotOf)).size > 1) return crossSlotReply;
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms)];
       const keys = cancellationKeys(namespace, names, claim.attempt);
       try {
         const reply = await run(acquireAllScript, "acquire", names, args, options, keys);
         return decodeAcquireAll(reply, names.length);
       } catch (error) {
-        if (detectCrossSlot(store, error)) return apart;
+        if (detectCrossSlot(store, error)) return crossSlotReply;
         throw error;
       }
     },
@@ -60,27 +60,27 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     },
     inspect,
     inspectAll: (names, limit, options) =>
-      perSlot(store, names, lease.slotOf, async (some) => {
-        const [first, ...others] = some;
+      perSlot(store, names, baseCommands.slotOf, async (slotNames) => {
+        const [first, ...others] = slotNames;
         if (others.length === 0) return [await inspect(first, limit, options).catch(ignoreUnreadable)];
-        const replies = list(await run(inspectScript, "inspect", some, [limit], options));
-        return some.map((name, i) => decodeInspected(name, replies[i]));
+        const replies = decodeList(await run(inspectScript, "inspect", slotNames, [limit], options));
+        return slotNames.map((name, i) => decodeInspectIfReadable(name, replies[i]));
       }),
     async forceRelease(name, attempt, options, holder) {
       const args = holder === undefined ? [attempt] : [attempt, holder];
       return decodeFlag(await run(forceReleaseScript, "release", [name], args, options));
     },
     async latch(name, { count, keepMs, attempt, n }, options) {
-      const args = [count, keepMs, attempt, n, storedChannel(namespace, latchChannel(name))];
+      const args = [count, keepMs, attempt, n, namespacedChannel(namespace, latchChannel(name))];
       return decodeInteger(await run(latchScript, "latch", [name], args, options), 0, count);
     },
     list: (query, options) => listNames(store, namespace, query, options),
   };
 }
 
-function decodeInspected(name: string, reply: Reply = null): InspectReply | undefined {
+function decodeInspectIfReadable(name: string, reply: Reply = null): InspectReply | undefined {
   try {
-    checkReadable(name, list(reply));
+    checkReadable(name, decodeList(reply));
     return decodeInspect(reply);
   } catch (error) {
     return ignoreUnreadable(error);

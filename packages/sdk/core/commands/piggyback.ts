@@ -1,7 +1,7 @@
 import type { Emit } from "../events.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { type AcquireArguments, encodeAcquire } from "./acquire-arguments.ts";
-import { type AcquireReply, decodeAcquire, decodeFlag, list } from "./replies.ts";
+import { type AcquireReply, decodeAcquire, decodeFlag, decodeList } from "./replies.ts";
 import { checkReadable, type ScriptCaller, scriptCaller } from "./script-caller.ts";
 import type { Claim } from "./target.ts";
 
@@ -14,12 +14,12 @@ export type ReleaseArguments = [
 ];
 
 /** Reply to an acquire with piggybacked work. `skipped` means the work got its result without the lock. */
-export interface AcquiredWith<T> {
+export interface AcquireReplyWithWork<T> {
   readonly lock: AcquireReply | "skipped";
   readonly work: T;
 }
 
-export interface ReleasedWith<T> {
+export interface ReleaseReplyWithWork<T> {
   readonly wasHeld: boolean;
   readonly work: T;
 }
@@ -41,7 +41,7 @@ export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"]
  * Work piggybacked on an acquire or release to save a round trip. The script runs the acquire or release itself and
  * returns a pair: that operation's reply and the work's result.
  */
-export interface Work {
+export interface PiggybackWork {
   readonly script: Script;
   /**
    * Extra keys, in the lock's cluster slot. They follow the lock's five keys and precede an acquire's cancellation key.
@@ -52,8 +52,8 @@ export interface Work {
 }
 
 export interface WorkScripts {
-  acquire(work: Work, ...acquire: AcquireArguments): Promise<AcquiredWith<Reply>>;
-  release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
+  acquire(work: PiggybackWork, ...acquireArgs: AcquireArguments): Promise<AcquireReplyWithWork<Reply>>;
+  release(work: PiggybackWork, ...releaseArgs: ReleaseArguments): Promise<ReleaseReplyWithWork<Reply>>;
 }
 
 export function workScripts(
@@ -63,19 +63,26 @@ export function workScripts(
   run: ScriptCaller = scriptCaller(store, namespace, emit),
 ): WorkScripts {
   return {
-    async acquire({ script, keys, args }, ...acquire) {
-      const [{ name }] = acquire;
-      const own = encodeAcquire(store, namespace, ...acquire);
-      const moreKeys = [...keys, ...own.keys];
-      const reply = await run(script, "acquire", [name], [...own.args, ...args], own.options, moreKeys);
-      const [lockReply = null, work = null] = list(reply);
-      const lock = list(lockReply);
+    async acquire({ script, keys, args }, ...acquireArgs) {
+      const [{ name }] = acquireArgs;
+      const encoded = encodeAcquire(store, namespace, ...acquireArgs);
+      const extraKeys = [...keys, ...encoded.keys];
+      const reply = await run(
+        script,
+        "acquire",
+        [name],
+        [...encoded.args, ...args],
+        encoded.options,
+        extraKeys,
+      );
+      const [lockReply = null, work = null] = decodeList(reply);
+      const lock = decodeList(lockReply);
       checkReadable(name, lock);
       return { lock: lock[0] === "skipped" ? "skipped" : decodeAcquire(lock), work };
     },
     async release({ script, keys, args }, { name, fence }, { attempt, owner }, options) {
       const reply = await run(script, "release", [name], [attempt, owner, fence, ...args], options, keys);
-      const [released = null, work = null] = list(reply);
+      const [released = null, work = null] = decodeList(reply);
       return { wasHeld: decodeFlag(released), work };
     },
   };

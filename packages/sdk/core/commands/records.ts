@@ -72,26 +72,26 @@ export function readRecord(
   // See record.lua for the fields. Newer versions append fields after a tab.
   const fields = (record.split("\t", 1)[0] ?? "").split(" ");
   const [kind, capacity, used, fence, , expiry, , attempt = "-", , metadata = "-"] = fields;
-  const [closed, , waiting, , head] = fields.slice(13);
-  if (!head || (kind !== "mutex" && kind !== "readwrite" && kind !== "semaphore")) return undefined;
-  const held =
+  const [closedUntil, , waiting, , headTicket] = fields.slice(13);
+  if (!headTicket || (kind !== "mutex" && kind !== "readwrite" && kind !== "semaphore")) return undefined;
+  const holderInfo =
     kind === "mutex"
-      ? { hashed: 0, holders: [{ attempt, fence, expiry, weight: "1", mode: "exclusive", metadata }] }
-      : sharedHolders(Math.max(Number(used), 0), Number(closed), metadata);
-  if (!held) return undefined;
-  const live = held.holders
+      ? { overflowWeight: 0, holders: [{ attempt, fence, expiry, weight: "1", mode: "exclusive", metadata }] }
+      : parseSharedHolders(Math.max(Number(used), 0), Number(closedUntil), metadata);
+  if (!holderInfo) return undefined;
+  const liveHolders = holderInfo.holders
     .filter(({ attempt, expiry }) => attempt !== "-" && Number(expiry) > serverNow)
     .sort((a, b) => Number(a.expiry) - Number(b.expiry));
-  const [first] = live;
-  const hasWaiter = head !== "-";
+  const [first] = liveHolders;
+  const hasWaiter = headTicket !== "-";
   return {
     name: parseName(namespace, key),
     kind,
     capacity: Number(capacity),
-    used: held.hashed + live.reduce((sum, { weight }) => sum + Number(weight), 0),
-    holders: held.hashed + live.length,
+    used: holderInfo.overflowWeight + liveHolders.reduce((sum, { weight }) => sum + Number(weight), 0),
+    holders: holderInfo.overflowWeight + liveHolders.length,
     waiting: Number(waiting) + Number(hasWaiter),
-    waitingSince: hasWaiter ? Math.floor(Number(head) / 1000) : undefined,
+    waitingSince: hasWaiter ? Math.floor(Number(headTicket) / 1000) : undefined,
     lastFence: Number(fence),
     holder: first && {
       attempt: first.attempt,
@@ -115,18 +115,18 @@ function findRenewal(record: string, fence: number): number | undefined {
  * Parses a shared lock's holders (shared-holders.lua). The record lists only the newest holders individually. For the
  * older ones, it just has their total weight.
  */
-function sharedHolders(used: number, closed: number, text: string) {
-  if (text === "-") return { hashed: used, holders: [] };
+function parseSharedHolders(used: number, closedUntil: number, text: string) {
+  if (text === "-") return { overflowWeight: used, holders: [] };
   const [header = "", ...rows] = text.split("\x1f");
-  const [version, storedClosed, , , added] = header.split(",");
+  const [version, storedClosedUntil, , , listedWeight] = header.split(",");
   if (version !== "2") return undefined;
-  const hashed = Math.max(used - Number(added), 0);
-  // Legacy: the lock-delay field (`closed`) only decreases when a client from build b1fa972 steals the lock. In that
+  const overflowWeight = Math.max(used - Number(listedWeight), 0);
+  // Legacy: the lock-delay field (`closedUntil`) only decreases when a client from build b1fa972 steals the lock. In that
   // case, the listed holders have lost their leases (legacy.lua).
-  if (closed < Number(storedClosed)) return { hashed, holders: [] };
+  if (closedUntil < Number(storedClosedUntil)) return { overflowWeight, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");
     return { attempt, expiry, fence, weight, mode, metadata: metadata.join(",") };
   });
-  return { hashed, holders };
+  return { overflowWeight, holders };
 }

@@ -4,39 +4,41 @@ import type { Reply } from "../store/store.ts";
 // rule with a "--@acknowledged <rule>" line. Scripts without a rule don't need durability: if a release or cancellation
 // is lost, the state expires anyway, and the other scripts only read.
 
-type Rule = (reply: Reply, args: readonly string[]) => boolean;
+type ReplicaAckRule = (reply: Reply, args: readonly string[]) => boolean;
 
-export const granted: Rule = (reply) => first(reply) === "granted";
+export const granted: ReplicaAckRule = (reply) => firstItem(reply) === "granted";
 
 /** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `piggyback.ts`. */
-export const grantedWithWork: Rule = (reply) => Array.isArray(reply) && first(reply[0]) === "granted";
+export const grantedWithWork: ReplicaAckRule = (reply) =>
+  Array.isArray(reply) && firstItem(reply[0]) === "granted";
 
 /**
  * True if the script wrote. Also true if a retry reports that an earlier request wrote, because that write may not have
  * reached the replicas.
  */
-export const written: Rule = (reply) => first(reply) === 1;
+export const written: ReplicaAckRule = (reply) => firstItem(reply) === 1;
 
 /** A quorum node's vote. */
-export const voted: Rule = (reply) => Array.isArray(reply) && reply[1] === "granted";
+export const voted: ReplicaAckRule = (reply) => Array.isArray(reply) && reply[1] === "granted";
 
-export const raised: Rule = (reply) => reply === 1;
+export const raised: ReplicaAckRule = (reply) => reply === 1;
 
-export const converted: Rule = (reply) => first(reply) === "converted";
+export const converted: ReplicaAckRule = (reply) => firstItem(reply) === "converted";
 
-export const extended: Rule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
+export const extended: ReplicaAckRule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
 
 /**
  * True for a successful write or read. A successful write replies with the caller's own token, and a rejected one
  * replies with a higher token. Reads count because a read blocks later writes that have lower tokens.
  */
-export const guarded: Rule = (reply, [fence]) => first(reply) === "found" || String(reply) === fence;
+export const guarded: ReplicaAckRule = (reply, [fence]) =>
+  firstItem(reply) === "found" || String(reply) === fence;
 
-export const resized: Rule = (reply, [, capacity]) => String(reply) === capacity;
+export const resized: ReplicaAckRule = (reply, [, capacity]) => String(reply) === capacity;
 
 /** True if the call counted down a latch. An empty `attempt` means that it only read the latch. */
-export const counted: Rule = (reply, [, , attempt]) => typeof reply === "number" && attempt !== "";
+export const counted: ReplicaAckRule = (reply, [, , attempt]) => typeof reply === "number" && attempt !== "";
 
-function first(reply: Reply): unknown {
+function firstItem(reply: Reply): unknown {
   return Array.isArray(reply) ? reply[0] : undefined;
 }

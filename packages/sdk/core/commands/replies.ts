@@ -107,15 +107,15 @@ export interface InspectReply {
 }
 
 export function decodeAcquire(reply: Reply): AcquireReply {
-  const { length, 0: status, 1: a, 2: b, 3: c, 4: d } = list(reply);
+  const { length, 0: status, 1: a, 2: b, 3: c, 4: d } = decodeList(reply);
   if (status === "ended") return { status };
   if (length !== 5) throw malformedReplyError();
   if (status === "granted")
     return {
       status,
-      fence: fence(a),
-      remainingMs: duration(b),
-      owner: text(c),
+      fence: decodeFence(a),
+      remainingMs: decodeDuration(b),
+      owner: decodeString(c),
       serverNow: decodeInteger(d),
     };
   if (status !== "held" && status !== "full" && status !== "queued") throw malformedReplyError();
@@ -129,15 +129,15 @@ export function decodeAcquire(reply: Reply): AcquireReply {
 }
 
 export function decodeAcquireAll(reply: Reply, count: number): AcquireAllReply {
-  const [status, a, b, c, ...rest] = list(reply);
+  const [status, a, b, c, ...rest] = decodeList(reply);
   if (status === "ended") return { status };
   if (status === "granted" && rest.length === count)
     return {
       status,
-      remainingMs: duration(a),
-      owner: text(b),
+      remainingMs: decodeDuration(a),
+      owner: decodeString(b),
       serverNow: decodeInteger(c),
-      fences: rest.map(fence),
+      fences: rest.map(decodeFence),
     };
   if (status !== "held" || rest.length !== 1) throw malformedReplyError();
   return {
@@ -150,18 +150,19 @@ export function decodeAcquireAll(reply: Reply, count: number): AcquireAllReply {
 }
 
 export function decodeConvert(reply: Reply): ConvertReply {
-  const [status, newFence, remainingMs] = list(reply);
-  if (status === "converted") return { status, fence: fence(newFence), remainingMs: duration(remainingMs) };
+  const [status, newFence, remainingMs] = decodeList(reply);
+  if (status === "converted")
+    return { status, fence: decodeFence(newFence), remainingMs: decodeDuration(remainingMs) };
   if (status === "refused" || status === "lost") return { status };
   throw malformedReplyError();
 }
 
-export function decodeTexts(reply: Reply): string[] {
-  return list(reply).map(text);
+export function decodeStrings(reply: Reply): string[] {
+  return decodeList(reply).map(decodeString);
 }
 
-const HOLDER = {
-  hash: text,
+const HOLDER_COLUMNS = {
+  hash: decodeString,
   expiry: decodeInteger,
   fence: decodeInteger,
   weight: decodeInteger,
@@ -170,8 +171,8 @@ const HOLDER = {
   renewedAt: decodeOptionalTime,
 };
 
-const WAITER = {
-  hash: text,
+const WAITER_COLUMNS = {
+  hash: decodeString,
   since: decodeInteger,
   weight: decodeInteger,
   mode: decodeMode,
@@ -179,7 +180,7 @@ const WAITER = {
   gone: decodeFlag,
 };
 
-const INSPECTED = {
+const INSPECT_COLUMNS = {
   kind: decodeLockKind,
   capacity: decodeInteger,
   used: decodeInteger,
@@ -187,27 +188,27 @@ const INSPECTED = {
   serverNow: decodeInteger,
   closedUntil: decodeInteger,
   waiting: decodeInteger,
-  holders: (reply: Reply | undefined) => decodeRows(HOLDER, reply),
-  waiters: (reply: Reply | undefined) => decodeRows(WAITER, reply),
+  holders: (reply: Reply | undefined) => decodeRows(HOLDER_COLUMNS, reply),
+  waiters: (reply: Reply | undefined) => decodeRows(WAITER_COLUMNS, reply),
 };
 
 export function decodeInspect(reply: Reply): InspectReply {
-  return decodeRow(INSPECTED, list(reply));
+  return decodeRow(INSPECT_COLUMNS, decodeList(reply));
 }
 
 export function decodeNumbers(reply: Reply, count: number, min = 0): number[] {
-  const items = list(reply);
+  const items = decodeList(reply);
   if (items.length !== count) throw malformedReplyError();
   return items.map((value) => decodeInteger(value, min, DAY_MS));
 }
 
 /** Leases never exceed a day, so a larger value is an invalid reply. */
-function duration(value: Reply | undefined): number {
+function decodeDuration(value: Reply | undefined): number {
   return decodeInteger(value, 0, DAY_MS);
 }
 
 /** Fencing tokens are never 0. */
-function fence(value: Reply | undefined): number {
+function decodeFence(value: Reply | undefined): number {
   return decodeInteger(value, 1);
 }
 
@@ -231,7 +232,7 @@ export function decodeMode(value: Reply | undefined): LeaseMode {
 
 /** Returns `undefined` for invalid JSON, which Holdfast can't have written. */
 export function decodeMetadata(value: Reply | undefined): Json | undefined {
-  const json = text(value);
+  const json = decodeString(value);
   try {
     return json === "-" ? undefined : (JSON.parse(json) as Json);
   } catch {
@@ -270,18 +271,18 @@ function decodeRow<C extends Columns>(columns: C, row: readonly Reply[]): Row<C>
 }
 
 export function decodeRows<C extends Columns>(columns: C, reply: Reply | undefined): Row<C>[] {
-  const items = list(reply);
+  const items = decodeList(reply);
   const width = Object.keys(columns).length;
   if (items.length % width !== 0) throw malformedReplyError();
   return Array.from({ length: items.length / width }, (_, i) => decodeRow(columns, items.slice(i * width)));
 }
 
-export function list(reply: Reply | undefined): readonly Reply[] {
+export function decodeList(reply: Reply | undefined): readonly Reply[] {
   if (!Array.isArray(reply)) throw malformedReplyError();
   return reply;
 }
 
-export function text(value: Reply | undefined): string {
+export function decodeString(value: Reply | undefined): string {
   if (typeof value !== "string") throw malformedReplyError();
   return value;
 }

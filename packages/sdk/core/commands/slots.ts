@@ -24,9 +24,9 @@ export function hasOneSlot(store: Store): boolean {
 /** Whether this is a cross-slot error. If so, marks the store as sharded, so later scripts get one lock each. */
 export function detectCrossSlot(store: Store, error: unknown): boolean {
   // Match on the message, because the store may come from another copy of this package.
-  const refused = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
-  if (refused) shardedStores.add(store);
-  return refused;
+  const isCrossSlot = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
+  if (isCrossSlot) shardedStores.add(store);
+  return isCrossSlot;
 }
 
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
@@ -79,12 +79,12 @@ export async function perSlot<Row, T>(
  * left on the leases from earlier requests.
  */
 export function withFirstOnSend(options: RunOptions): RunOptions {
-  let sent = false;
+  let hasSent = false;
   return {
     ...options,
     onSend() {
-      if (!sent) options.onSend?.();
-      sent = true;
+      if (!hasSent) options.onSend?.();
+      hasSent = true;
     },
   };
 }

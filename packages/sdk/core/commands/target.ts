@@ -1,6 +1,6 @@
 import type { Clock } from "../clock.ts";
 import type { LeaseMode } from "../types.ts";
-import { storedChannel } from "./channels.ts";
+import { namespacedChannel } from "./channels.ts";
 
 /** Identifies one attempt to acquire a lock. Unrelated to `claimMs`, the time allowed to confirm a reservation. */
 export interface Claim {
@@ -12,7 +12,7 @@ export interface Claim {
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-";
 
-const LENGTH = 22;
+const TOKEN_LENGTH = 22;
 
 /**
  * Returns a token of 22 base64url characters (132 random bits), or `count` tokens concatenated. Getting random bytes is
@@ -20,8 +20,8 @@ const LENGTH = 22;
  */
 export function randomToken(clock: Clock, count = 1): string {
   let text = "";
-  const bytes = clock.randomBytes(count * LENGTH);
-  for (let i = 0; i < count * LENGTH; i++) text += ALPHABET[(bytes[i] as number) & 63];
+  const bytes = clock.randomBytes(count * TOKEN_LENGTH);
+  for (let i = 0; i < count * TOKEN_LENGTH; i++) text += ALPHABET[(bytes[i] as number) & 63];
   return text;
 }
 
@@ -71,7 +71,7 @@ export const UNQUEUED: AttemptTerms = {
 /**
  * Encodes an attempt as a queue entry. Scripts also receive attempts in this format (see `waiter.lua`).
  *
- * @param counted Whether the subscriber count that PUBLISH returns always includes this client. In a cluster, the count
+ * @param isSubscriberCountExact Whether the subscriber count that PUBLISH returns always includes this client. In a cluster, the count
  * may omit it.
  */
 export function encodeQueueEntry(
@@ -79,12 +79,12 @@ export function encodeQueueEntry(
   target: Target,
   claim: Claim,
   terms: AttemptTerms,
-  counted = true,
+  isSubscriberCountExact = true,
 ): string {
   const { kind, capacity } = target;
-  const marks = `${kind === "mutex" ? "" : capacity}${counted ? "" : "!"}`;
-  const channel = terms.channel === undefined ? "-" : storedChannel(namespace, terms.channel);
-  const nonce = marks === "" ? terms.nonce : `${terms.nonce}~${marks}`;
+  const nonceSuffix = `${kind === "mutex" ? "" : capacity}${isSubscriberCountExact ? "" : "!"}`;
+  const channel = terms.channel === undefined ? "-" : namespacedChannel(namespace, terms.channel);
+  const nonce = nonceSuffix === "" ? terms.nonce : `${terms.nonce}~${nonceSuffix}`;
   // Escape spaces, because they separate the entry's fields. `JSON.stringify` only outputs spaces inside string
   // literals, where `\u0020` is a valid escape.
   const metadata = terms.metadata === "" ? "-" : terms.metadata.replaceAll(" ", "\\u0020");

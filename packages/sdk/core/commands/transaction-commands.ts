@@ -1,13 +1,13 @@
-import { invalid, withLock } from "../errors.ts";
+import { invalid, withLockNames } from "../errors.ts";
 import { buildKeys, cancellationKeys, receiptKey } from "../names.ts";
 import { redact } from "../store/redact.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { type Batch, type BatchKind, parseBatch } from "./batch.ts";
 import {
   type AcquireArguments,
-  type AcquiredWith,
+  type AcquireReplyWithWork,
   type ReleaseArguments,
-  type ReleasedWith,
+  type ReleaseReplyWithWork,
   type WorkScripts,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
@@ -18,9 +18,9 @@ import {
   decodeAcquireAll,
   decodeFlag,
   decodeInteger,
-  list,
+  decodeList,
+  decodeString,
   malformedReplyError,
-  text,
 } from "./replies.ts";
 import { checkReadable, type ScriptCaller } from "./script-caller.ts";
 import {
@@ -30,7 +30,7 @@ import {
 } from "./scripts.generated.ts";
 import { detectCrossSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./target.ts";
-import { isIntact, NOT_TEXT } from "./utf8-check.ts";
+import { isIntactUtf8, NOT_UTF8_MESSAGE } from "./utf8-check.ts";
 import { checkValueKey } from "./value-commands.ts";
 
 /**
@@ -57,7 +57,10 @@ export interface TransactionCommands extends WritingCommands {
    */
   prepare(kind: BatchKind, commands: unknown, names: readonly string[]): Batch;
   /** Like `acquire`, but also runs the reads if the lock is acquired. Otherwise, `work` is `undefined`. */
-  begin(reads: Batch, ...acquire: AcquireArguments): Promise<AcquiredWith<BatchResult | undefined>>;
+  begin(
+    reads: Batch,
+    ...acquireArgs: AcquireArguments
+  ): Promise<AcquireReplyWithWork<BatchResult | undefined>>;
   /** Like `begin`, for `acquireAll`. */
   beginAll(
     reads: Batch,
@@ -70,8 +73,8 @@ export interface TransactionCommands extends WritingCommands {
   commit(
     writes: Batch,
     names: readonly string[],
-    ...release: ReleaseArguments
-  ): Promise<ReleasedWith<CommitResult>>;
+    ...releaseArgs: ReleaseArguments
+  ): Promise<ReleaseReplyWithWork<CommitResult>>;
 }
 
 export function transactionCommands(
@@ -81,7 +84,7 @@ export function transactionCommands(
   scripts: WorkScripts,
 ): TransactionCommands {
   /** A cluster behind a single endpoint can't be detected until a request fails. */
-  const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
+  const mapCrossSlotError = <T>(names: readonly string[], request: Promise<T>) =>
     request.catch((error) => {
       throw detectCrossSlot(store, error) ? crossSlotError(names) : error;
     });
@@ -96,10 +99,10 @@ export function transactionCommands(
       if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw crossSlotError(names);
       return batch;
     },
-    async begin(reads, ...acquire) {
-      const [{ name }] = acquire;
-      const request = scripts.acquire({ script: beginTransactionScript, ...reads }, ...acquire);
-      const { lock, work } = await inOneSlot([name], request);
+    async begin(reads, ...acquireArgs) {
+      const [{ name }] = acquireArgs;
+      const request = scripts.acquire({ script: beginTransactionScript, ...reads }, ...acquireArgs);
+      const { lock, work } = await mapCrossSlotError([name], request);
       const isGranted = lock !== "skipped" && lock.status === "granted";
       return { lock, work: isGranted ? decodeReads(reads, work) : undefined };
     },
@@ -107,28 +110,31 @@ export function transactionCommands(
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
       const keys = [...reads.keys, ...cancellationKeys(namespace, names, claim.attempt)];
       const request = run(beginTransactionAllScript, "acquire", names, args, options, keys);
-      const [lockReply, work] = list(await inOneSlot(names, request));
-      checkReadable(names, list(lockReply));
-      const lock = decodeAcquireAll(list(lockReply), names.length);
+      const [lockReply, work] = decodeList(await mapCrossSlotError(names, request));
+      checkReadable(names, decodeList(lockReply));
+      const lock = decodeAcquireAll(decodeList(lockReply), names.length);
       return { lock, work: lock.status === "granted" ? decodeReads(reads, work) : undefined };
     },
     async commit(writes, names, { name, fence }, { attempt, owner }, options) {
       const args = [attempt, owner, fence, names.length, ...writes.args];
       const keys = [...writes.keys, receiptKey(namespace, name, attempt)];
       const request = run(commitTransactionScript, "release", names, args, options, keys);
-      const [wasHeld, status, result] = list(await inOneSlot(names, request));
-      return { wasHeld: decodeFlag(wasHeld), work: decodeCommit(writes, text(status), list(result)) };
+      const [wasHeld, status, result] = decodeList(await mapCrossSlotError(names, request));
+      return {
+        wasHeld: decodeFlag(wasHeld),
+        work: decodeCommit(writes, decodeString(status), decodeList(result)),
+      };
     },
   };
 }
 
 function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): BatchResult {
-  const [status, detail, line] = list(reply);
-  if (status === "done" && list(detail).length === names.length)
-    return { status, replies: [...list(detail)] };
+  const [status, detail, errorText] = decodeList(reply);
+  if (status === "done" && decodeList(detail).length === names.length)
+    return { status, replies: [...decodeList(detail)] };
   if (status !== "failed") throw malformedReplyError();
   const index = decodeInteger(detail, 1, names.length) - 1;
-  return { status, index, reason: redact(text(line), [...keys, ...args]) };
+  return { status, index, reason: redact(decodeString(errorText), [...keys, ...args]) };
 }
 
 /**
@@ -138,21 +144,21 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
 function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
   const result = decodeResult(reads, reply);
   if (result.status === "failed") return result;
-  const measures = list(list(reply)[2]);
-  const index = result.replies.findIndex((one, i) => !isIntact(one, measures[i]));
-  return index < 0 ? result : { status: "failed", index, reason: `a value ${NOT_TEXT}` };
+  const utf8Counts = decodeList(decodeList(reply)[2]);
+  const index = result.replies.findIndex((value, i) => !isIntactUtf8(value, utf8Counts[i]));
+  return index < 0 ? result : { status: "failed", index, reason: `a value ${NOT_UTF8_MESSAGE}` };
 }
 
 function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): CommitResult {
   if (result.length > 0) {
-    const ran = decodeResult(writes, result);
-    return ran.status === "done" ? { status: "written", replies: ran.replies } : ran;
+    const batchResult = decodeResult(writes, result);
+    return batchResult.status === "done" ? { status: "written", replies: batchResult.replies } : batchResult;
   }
-  const [, number] = /^failed-(\d+)$/.exec(status) ?? [];
-  if (number) return { status: "failed", index: Number(number) - 1, reason: undefined };
-  const known = WRITE_ONCE_STATUSES.find((one) => one === status);
-  if (!known) throw malformedReplyError();
-  return { status: known };
+  const [, failedPosition] = /^failed-(\d+)$/.exec(status) ?? [];
+  if (failedPosition) return { status: "failed", index: Number(failedPosition) - 1, reason: undefined };
+  const knownStatus = WRITE_ONCE_STATUSES.find((candidate) => candidate === status);
+  if (!knownStatus) throw malformedReplyError();
+  return { status: knownStatus };
 }
 
 function crossSlotError(names: readonly string[]): unknown {
@@ -161,5 +167,5 @@ function crossSlotError(names: readonly string[]): unknown {
       'Nothing was written. Use one lock, with its name as the hash tag in every key, such as lock "shop:7" with ' +
       'keys "{shop:7}:stock" and "{shop:7}:orders".',
   );
-  return withLock(error, names);
+  return withLockNames(error, names);
 }

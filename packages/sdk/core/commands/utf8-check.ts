@@ -1,12 +1,12 @@
 import type { Reply } from "../store/store.ts";
-import { decodeInteger, list } from "./replies.ts";
+import { decodeInteger, decodeList } from "./replies.ts";
 
-export const NOT_TEXT =
+export const NOT_UTF8_MESSAGE =
   "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";
 
-/** `measure` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
-export function isIntact(reply: Reply | undefined, measure: Reply | undefined): boolean {
-  const [bytes, replacements] = list(measure);
+/** `utf8Counts` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
+export function isIntactUtf8(reply: Reply | undefined, utf8Counts: Reply | undefined): boolean {
+  const [bytes, replacements] = decodeList(utf8Counts);
   const received = joinStrings(reply);
   return (
     new TextEncoder().encode(received).length === decodeInteger(bytes) &&

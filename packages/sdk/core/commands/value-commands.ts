@@ -1,33 +1,33 @@
-import { type HoldfastError, invalid, withLock } from "../errors.ts";
+import { type HoldfastError, invalid, withLockNames } from "../errors.ts";
 import { buildKeys, receiptKey } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import {
   type AcquireArguments,
-  type AcquiredWith,
+  type AcquireReplyWithWork,
   type ReleaseArguments,
-  type ReleasedWith,
+  type ReleaseReplyWithWork,
   type WorkScripts,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
   type WritingCommands,
 } from "./piggyback.ts";
-import { list, malformedReplyError, text } from "./replies.ts";
+import { decodeList, decodeString, malformedReplyError } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
 import { detectCrossSlot } from "./slots.ts";
-import { isIntact } from "./utf8-check.ts";
+import { isIntactUtf8 } from "./utf8-check.ts";
 
 /** A key's string value, or `null` if the key doesn't exist. */
-export interface ValueFound {
+export interface ValueSnapshot {
   readonly value: string | null;
   /** Server-computed digest used to detect changes. Absent if the store compares strings directly. */
   readonly digest?: string;
 }
 
 /** A key's contents. `other-type`: not a string. `not-text`: a string that was altered in transit. */
-export type ValueRead = ValueFound | "other-type" | "not-text";
+export type ValueRead = ValueSnapshot | "other-type" | "not-text";
 
 /** A write that applies only if the key still matches `read`. A `set` without `ttlMs` keeps the key's TTL. */
-export type ValueWrite = { readonly read: ValueFound } & (
+export type ValueWrite = { readonly read: ValueSnapshot } & (
   | { readonly type: "set"; readonly value: string; readonly ttlMs: number | undefined }
   | { readonly type: "delete" }
 );
@@ -38,39 +38,42 @@ export type WriteStatus = WriteOnceStatus | "conflict";
 /** Idempotent commands for `update`. */
 export interface ValueCommands extends WritingCommands {
   /** Like `acquire`, but also reads the key if the lock is acquired. Otherwise, `work` is `undefined`. */
-  acquireAndRead(key: string, ...acquire: AcquireArguments): Promise<AcquiredWith<ValueRead | undefined>>;
+  acquireAndRead(
+    key: string,
+    ...acquireArgs: AcquireArguments
+  ): Promise<AcquireReplyWithWork<ValueRead | undefined>>;
   /** If the lease is held and unexpired, releases it. Also writes the key, unless another writer changed it. */
   writeAndRelease(
     key: string,
     write: ValueWrite,
-    ...release: ReleaseArguments
-  ): Promise<ReleasedWith<WriteStatus>>;
+    ...releaseArgs: ReleaseArguments
+  ): Promise<ReleaseReplyWithWork<WriteStatus>>;
 }
 
 export function valueCommands(store: Store, namespace: string, scripts: WorkScripts): ValueCommands {
   return {
     reportsRetries: store.reportsRetries,
-    async acquireAndRead(key, ...acquire) {
-      const [{ name }] = acquire;
-      const [record = ""] = buildKeys(namespace, name);
+    async acquireAndRead(key, ...acquireArgs) {
+      const [{ name }] = acquireArgs;
+      const [recordKey = ""] = buildKeys(namespace, name);
       checkValueKey(namespace, key);
-      if (store.slotOf?.(key) !== store.slotOf?.(record)) throw crossSlotError(key, name);
+      if (store.slotOf?.(key) !== store.slotOf?.(recordKey)) throw crossSlotError(key, name);
       try {
         const script = acquireAndReadScript;
-        const { lock, work } = await scripts.acquire({ script, keys: [key], args: [] }, ...acquire);
+        const { lock, work } = await scripts.acquire({ script, keys: [key], args: [] }, ...acquireArgs);
         return { lock, work: lock !== "skipped" && lock.status === "granted" ? decodeRead(work) : undefined };
       } catch (error) {
         throw detectCrossSlot(store, error) ? crossSlotError(key, name) : error;
       }
     },
-    async writeAndRelease(key, write, ...release) {
+    async writeAndRelease(key, write, ...releaseArgs) {
       const [value, ttlMs = 0] = write.type === "set" ? [write.value, write.ttlMs] : [""];
       const args = [write.read.digest ?? "", write.type, value, ttlMs];
       const script = writeAndReleaseScript;
-      const [{ name }, { attempt }] = release;
+      const [{ name }, { attempt }] = releaseArgs;
       const keys = [key, receiptKey(namespace, name, attempt)];
-      const { wasHeld, work } = await scripts.release({ script, keys, args }, ...release);
-      const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((known) => known === work);
+      const { wasHeld, work } = await scripts.release({ script, keys, args }, ...releaseArgs);
+      const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((candidate) => candidate === work);
       if (!status) throw malformedReplyError();
       return { wasHeld, work: status };
     },
@@ -84,9 +87,11 @@ export function checkValueKey(namespace: string, key: string): void {
 }
 
 function decodeRead(reply: Reply): ValueRead {
-  const [status, value = null, digest = null, measure] = list(reply);
+  const [status, value = null, digest = null, utf8Counts] = decodeList(reply);
   if (status === "found")
-    return isIntact(value, measure) ? { value: text(value), digest: text(digest) } : "not-text";
+    return isIntactUtf8(value, utf8Counts)
+      ? { value: decodeString(value), digest: decodeString(digest) }
+      : "not-text";
   if (status === "missing") return { value: null };
   if (status === "other-type") return status;
   throw malformedReplyError();
@@ -97,5 +102,5 @@ function crossSlotError(key: string, name: string): HoldfastError {
     `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one script ` +
       'cannot change both. Set "lock" to the hash tag of the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',
   );
-  return withLock(error, [name]) as HoldfastError;
+  return withLockNames(error, [name]) as HoldfastError;
 }

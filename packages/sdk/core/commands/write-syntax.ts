@@ -51,44 +51,44 @@ export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
 };
 
 /** Matches numbers accepted by C's `strtod`, which Redis uses. */
-const SCORE = /^[+-]?(inf(inity)?|(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|0x[\da-f.]+(p[+-]?\d+)?)$/i;
-const ID = /^\s*\+?\d+(-\s*\+?\d+)?$/;
+const SCORE_PATTERN = /^[+-]?(inf(inity)?|(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|0x[\da-f.]+(p[+-]?\d+)?)$/i;
+const STREAM_ID_PATTERN = /^\s*\+?\d+(-\s*\+?\d+)?$/;
 
-const isInteger = (word: string) =>
-  /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
-const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
+const isInteger = (arg: string) =>
+  /^(0|-?[1-9]\d{0,18})$/.test(arg) && BigInt.asIntN(64, BigInt(arg)) === BigInt(arg);
+const isWithin = (arg: string, limit: number) => SCORE_PATTERN.test(arg) && Math.abs(Number(arg)) <= limit;
 
 /** The `text` kind has no entry because it accepts anything. */
-const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
+const ARG_KINDS: Readonly<Record<string, readonly [string, (arg: string) => boolean]>> = {
   whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isInteger],
-  count: ["a nonnegative integer", (word) => isInteger(word) && Number(word) >= 0],
+  count: ["a nonnegative integer", (arg) => isInteger(arg) && Number(arg) >= 0],
   positive: [
     "an integer, 1 or greater. Round up fractional times",
-    (word) => isInteger(word) && Number(word) > 0,
+    (arg) => isInteger(arg) && Number(arg) > 0,
   ],
-  counted: ["the number of fields that follow it", (word) => isInteger(word) && Number(word) > 0],
+  counted: ["the number of fields that follow it", (arg) => isInteger(arg) && Number(arg) > 0],
   countedPairs: [
     "the number of field-value pairs that follow it",
-    (word) => isInteger(word) && Number(word) > 0,
+    (arg) => isInteger(arg) && Number(arg) > 0,
   ],
-  filled: ["a nonempty string", (word) => word !== ""],
-  bit: ["0 or 1", (word) => /^[01]$/.test(word)],
-  score: ["a number", (word) => SCORE.test(word)],
-  finite: ["a finite number", (word) => SCORE.test(word) && !/inf/i.test(word)],
-  longitude: ["a longitude from -180 to 180", (word) => isWithin(word, 180)],
-  latitude: ["a latitude from -85.05112878 to 85.05112878", (word) => isWithin(word, 85.05112878)],
+  filled: ["a nonempty string", (arg) => arg !== ""],
+  bit: ["0 or 1", (arg) => /^[01]$/.test(arg)],
+  score: ["a number", (arg) => SCORE_PATTERN.test(arg)],
+  finite: ["a finite number", (arg) => SCORE_PATTERN.test(arg) && !/inf/i.test(arg)],
+  longitude: ["a longitude from -180 to 180", (arg) => isWithin(arg, 180)],
+  latitude: ["a latitude from -85.05112878 to 85.05112878", (arg) => isWithin(arg, 85.05112878)],
   // Redis treats an empty bound as 0.
   scoreBound: [
     'a score, such as 5, "(5" or "-inf"',
-    (word) => SCORE.test(word.replace(/^\(?\s*/, "") || "0"),
+    (arg) => SCORE_PATTERN.test(arg.replace(/^\(?\s*/, "") || "0"),
   ],
-  textBound: ['"-", "+", or a string starting with "[" or "("', (word) => /^([+-]$|[[(])/.test(word)],
-  where: ["BEFORE or AFTER", (word) => /^(BEFORE|AFTER)$/i.test(word)],
-  side: ["LEFT or RIGHT", (word) => /^(LEFT|RIGHT)$/i.test(word)],
-  id: ['an entry ID, such as "1700000000000-0"', (word) => ID.test(word)],
+  textBound: ['"-", "+", or a string starting with "[" or "("', (arg) => /^([+-]$|[[(])/.test(arg)],
+  where: ["BEFORE or AFTER", (arg) => /^(BEFORE|AFTER)$/i.test(arg)],
+  side: ["LEFT or RIGHT", (arg) => /^(LEFT|RIGHT)$/i.test(arg)],
+  id: ['an entry ID, such as "1700000000000-0"', (arg) => STREAM_ID_PATTERN.test(arg)],
   newId: [
     '"*", or an ID above "0-0"',
-    (word) => /^(\d+-)?\*$/.test(word) || (ID.test(word) && /[1-9]/.test(word)),
+    (arg) => /^(\d+-)?\*$/.test(arg) || (STREAM_ID_PATTERN.test(arg) && /[1-9]/.test(arg)),
   ],
 };
 
@@ -111,65 +111,67 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
 /**
  * Errors identify the command as `label` and omit the arguments, which may be confidential.
  *
- * @throws HoldfastError `invalid-argument` if `words` doesn't match the command's syntax in the table.
+ * @throws HoldfastError `invalid-argument` if `args` doesn't match the command's syntax in the table.
  */
-export function checkSyntax(label: string, words: readonly string[]): void {
-  const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(words[0] as string));
+export function checkSyntax(label: string, args: readonly string[]): void {
+  const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(args[0] as string));
   if (!row) return;
-  const [once = "", repeated] = row[1].split("*");
-  const upper = words.map((word) => word.toUpperCase());
+  const [fixedSyntax = "", repeatedSyntax] = row[1].split("*");
+  const upperArgs = args.map((arg) => arg.toUpperCase());
   const options: string[] = [];
-  let at = 1;
+  let index = 1;
 
-  function take(kind: string, ifMissing: string): void {
-    const word = words[at];
-    if (word === undefined) throw invalid(`${label} is missing ${ifMissing}.`);
+  function consumeArg(kind: string, missingLabel: string): void {
+    const arg = args[index];
+    if (arg === undefined) throw invalid(`${label} is missing ${missingLabel}.`);
     if (kind === "sign") {
-      if (word !== "~" && word !== "=") return;
-      options.push(word);
+      if (arg !== "~" && arg !== "=") return;
+      options.push(arg);
     }
-    const [expected, fits] = KINDS[kind] ?? [];
-    if (fits && !fits(word)) throw invalid(`argument ${at} of ${label} must be ${expected}.`);
-    at++;
-    if (kind === "counted") for (let left = Number(word); left > 0; left--) take("text", "a field");
+    const [expected, isValid] = ARG_KINDS[kind] ?? [];
+    if (isValid && !isValid(arg)) throw invalid(`argument ${index} of ${label} must be ${expected}.`);
+    index++;
+    if (kind === "counted")
+      for (let remaining = Number(arg); remaining > 0; remaining--) consumeArg("text", "a field");
     if (kind === "countedPairs")
-      for (let left = 2 * Number(word); left > 0; left--) take("text", "a field or its value");
+      for (let remaining = 2 * Number(arg); remaining > 0; remaining--)
+        consumeArg("text", "a field or its value");
   }
 
-  function takeOptions(groups: readonly string[]): void {
-    const chosen = new Map<string, string>();
-    while (at < words.length) {
-      const name = upper[at] as string;
+  function consumeOptions(groups: readonly string[]): void {
+    const optionByGroup = new Map<string, string>();
+    while (index < args.length) {
+      const name = upperArgs[index] as string;
       let kinds: string[] | undefined;
       for (const group of groups) {
-        const option = group.split("|").find((one) => one.split(":")[0] === name);
+        const option = group.split("|").find((candidate) => candidate.split(":")[0] === name);
         if (!option) continue;
-        const previous = chosen.get(group) ?? name;
+        const previous = optionByGroup.get(group) ?? name;
         if (previous !== name) throw invalid(`${label} cannot have both ${previous} and ${name}.`);
-        chosen.set(group, name);
+        optionByGroup.set(group, name);
         kinds = option.split(":").slice(1);
       }
       if (!kinds) break;
       options.push(name);
-      at++;
+      index++;
       // If an expiry option repeats, Redis reads only the last value, so don't validate the earlier ones.
-      if (/^[EP]X(AT)?$/.test(name) && upper.includes(name, at + 1)) kinds = ["text"];
-      for (const kind of kinds) take(kind, `the value of ${name}`);
+      if (/^[EP]X(AT)?$/.test(name) && upperArgs.includes(name, index + 1)) kinds = ["text"];
+      for (const kind of kinds) consumeArg(kind, `the value of ${name}`);
     }
-    const conflict = findConflict(options.join(" "), words.slice(at));
+    const conflict = findConflict(options.join(" "), args.slice(index));
     if (conflict) throw invalid(`${label} ${conflict}.`);
   }
 
   // Each part is one argument kind or a run of adjacent options.
-  for (const [part] of once.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
-    if (/^[A-Z]/.test(part)) takeOptions(part.trim().split(" "));
-    else if (at < words.length) take(part, "an argument");
+  for (const [part] of fixedSyntax.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
+    if (/^[A-Z]/.test(part)) consumeOptions(part.trim().split(" "));
+    else if (index < args.length) consumeArg(part, "an argument");
   }
-  if (repeated) {
-    const kinds = repeated.trim().split(" ");
-    const ifMissing = `a value in its last ${kinds.length === 2 ? "pair" : "entry"}`;
-    do for (const kind of kinds) take(kind, ifMissing);
-    while (at < words.length);
+  if (repeatedSyntax) {
+    const kinds = repeatedSyntax.trim().split(" ");
+    const missingLabel = `a value in its last ${kinds.length === 2 ? "pair" : "entry"}`;
+    do for (const kind of kinds) consumeArg(kind, missingLabel);
+    while (index < args.length);
   }
-  if (at < words.length) throw invalid(`argument ${at} of ${label} is not a valid option.`);
+  if (index < args.length) throw invalid(`argument ${index} of ${label} is not a valid option.`);
 }

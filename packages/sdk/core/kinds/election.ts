@@ -3,13 +3,13 @@ import type { LocksContext } from "../calls/context.ts";
 import { randomFraction, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";
-import { disposable } from "../disposable.ts";
+import { makeDisposable } from "../disposable.ts";
 import { keepAlive } from "../lease/held-lease.ts";
 import { parseOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../types.ts";
 import { checkKnown, checkMs, checkSignal } from "../validate.ts";
-import { type Holder, inspection } from "./inspection.ts";
+import { type Holder, toInspection } from "./inspection.ts";
 
 /** Options for an election's `campaign`. */
 export interface CampaignOptions {
@@ -111,18 +111,18 @@ export interface Election {
   observe(options?: ObserveOptions): AsyncIterable<Leader | undefined>;
 }
 
-const KNOWN = ["signal", "metadata", "ttlMs", "maxHoldMs"];
+const CAMPAIGN_OPTIONS = ["signal", "metadata", "ttlMs", "maxHoldMs"];
 /** Abort reason for a normal loop exit. */
-const STOPPED = "the iteration was stopped";
+const STOP_REASON = "the iteration was stopped";
 
-export function election(context: LocksContext, name: string): Election {
+export function createElection(context: LocksContext, name: string): Election {
   const { clock } = context;
 
   async function findLeader(signal?: AbortSignal): Promise<Leader | undefined> {
     const reply = await context.releases.after([name], signal, () =>
       context.commands.inspect(name, 1, { signal }),
     );
-    const { kind = "mutex", capacity, holders } = inspection(name, reply, clock.wall());
+    const { kind = "mutex", capacity, holders } = toInspection(name, reply, clock.wall());
     if (kind !== "mutex") checkReadable(name, ["kind", kind, capacity]);
     const [holder] = holders;
     if (!holder) return undefined;
@@ -130,32 +130,32 @@ export function election(context: LocksContext, name: string): Election {
     return leader;
   }
 
-  async function* changes(
+  async function* watchLeaderChanges(
     intervalMs: number,
     signal: AbortSignal | undefined,
-    end: AbortController,
+    controller: AbortController,
   ): AsyncGenerator<Leader | undefined, undefined> {
     signal?.throwIfAborted();
-    const unsubscribe = onAbort(signal, () => abortWith(end, signal?.reason));
+    const unsubscribe = onAbort(signal, () => abortWith(controller, signal?.reason));
     try {
-      let known: number | undefined;
-      for (let first = true; ; first = false) {
-        const leader = await findLeader(end.signal);
-        if (first || leader?.fence !== known) yield leader;
-        known = leader?.fence;
+      let lastFence: number | undefined;
+      for (let isFirst = true; ; isFirst = false) {
+        const leader = await findLeader(controller.signal);
+        if (isFirst || leader?.fence !== lastFence) yield leader;
+        lastFence = leader?.fence;
         // If the lease is due to expire before the next regular poll, poll shortly after the expiry instead. A lease
         // that close to expiring normally means the leader is dead, because a live leader renews much earlier. Jitter
         // keeps observers from polling simultaneously.
-        const spread = randomFraction(clock);
+        const jitter = randomFraction(clock);
         const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
         const pauseMs = Math.min(
-          intervalMs * (0.75 + spread / 2),
-          leaseMs + intervalMs * (0.25 + spread / 4),
+          intervalMs * (0.75 + jitter / 2),
+          leaseMs + intervalMs * (0.25 + jitter / 4),
         );
-        await sleep(clock, pauseMs, end.signal);
+        await sleep(clock, pauseMs, controller.signal);
       }
     } catch (error) {
-      if (error !== STOPPED) throw error;
+      if (error !== STOP_REASON) throw error;
     } finally {
       unsubscribe();
     }
@@ -163,9 +163,9 @@ export function election(context: LocksContext, name: string): Election {
 
   return {
     async campaign(options = {}) {
-      const { maxHoldMs, ...rest } = checkKnown(options, KNOWN, "campaign option");
+      const { maxHoldMs, ...rest } = checkKnown(options, CAMPAIGN_OPTIONS, "campaign option");
       const renew = maxHoldMs === undefined || { maxHoldMs };
-      const candidacy = {
+      const campaignOptions = {
         ...parseOptions({ ...rest, renew }, context.defaults, true),
         // Candidates wait indefinitely in FIFO order, regardless of client defaults.
         waitMs: Number.POSITIVE_INFINITY,
@@ -174,7 +174,7 @@ export function election(context: LocksContext, name: string): Election {
         maxRequests: Number.POSITIVE_INFINITY,
         purpose: "election",
       } as const;
-      const lease = await context.closing.run(candidacy, (options) =>
+      const lease = await context.closing.run(campaignOptions, (options) =>
         acquire(context.current, mutex(name), options),
       );
       const leadership = {
@@ -187,7 +187,7 @@ export function election(context: LocksContext, name: string): Election {
         remainingMs: () => lease.remainingMs(),
         resign: () => lease.release(),
       };
-      return disposable(leadership, () => lease.dispose());
+      return makeDisposable(leadership, () => lease.dispose());
     },
     leader: () => findLeader(),
     observe(options = {}) {
@@ -196,13 +196,13 @@ export function election(context: LocksContext, name: string): Election {
       checkSignal(signal);
       return {
         [Symbol.asyncIterator]() {
-          const end = new AbortController();
-          const leaders = changes(intervalMs, signal, end);
+          const controller = new AbortController();
+          const leaders = watchLeaderChanges(intervalMs, signal, controller);
           return {
             next: () => leaders.next(),
             return() {
               // A generator's `return()` waits for the current step, which may be a long sleep, so abort it first.
-              abortWith(end, STOPPED);
+              abortWith(controller, STOP_REASON);
               return leaders.return(undefined);
             },
           };

@@ -5,7 +5,7 @@ import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
-import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
+import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/store-option.ts";
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../validate.ts";
 
 /** Options for `createGuard`. */
@@ -101,7 +101,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
   const store = chooseStore("createGuard", options);
   const { keepMs = 7 * DAY_MS, clock = systemClock } = checkKnown(
     options,
-    [...STORE_OPTION, "keepMs", "clock"],
+    [...STORE_OPTION_NAMES, "keepMs", "clock"],
     "createGuard option",
   );
   checkKeepsValues("createGuard", store);
@@ -109,7 +109,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
   checkClock(clock);
   const command = guardCommand(store);
   let writer = "";
-  let requests = 0;
+  let requestCount = 0;
 
   function send(
     key: string,
@@ -120,7 +120,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
     writer ||= randomToken(clock);
-    return command({ key, fenceKey, keepMs, fence, writer, number: ++requests, action }, { signal });
+    return command({ key, fenceKey, keepMs, fence, writer, number: ++requestCount, action }, { signal });
   }
 
   async function write(
@@ -129,17 +129,17 @@ export function createGuard(options: GuardOptions = {}): Guard {
     action: GuardAction,
   ): Promise<GuardedWrite> {
     // Read the token before sending. `options` may be a lease, whose token changes on an upgrade or downgrade.
-    const own = options.fence;
+    const ownFence = options.fence;
     const { fence } = await send(key, options, action);
-    return { outcome: fence === own ? "written" : "stale", fence };
+    return { outcome: fence === ownFence ? "written" : "stale", fence };
   }
 
   return {
     async get(key, options) {
       checkOptions(options, ["fence", "signal"], "guarded read option");
-      const own = options.fence;
+      const ownFence = options.fence;
       const { fence, value } = await send(key, options, { type: "get" });
-      return fence === own ? { outcome: "read", fence, value } : { outcome: "stale", fence };
+      return fence === ownFence ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
       // `options` may be a lease. Leases have no `ttlMs` property, so the value then doesn't expire.
@@ -156,9 +156,9 @@ export function createGuard(options: GuardOptions = {}): Guard {
 }
 
 /** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */
-function checkOptions<T extends object>(options: T, known: readonly string[], what: string): T {
+function checkOptions<T extends object>(options: T, knownKeys: readonly string[], label: string): T {
   const isLease = typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
-  return isLease ? options : checkKnown(options, known, what);
+  return isLease ? options : checkKnown(options, knownKeys, label);
 }
 
 const MAX_KEY_LENGTH = 512;

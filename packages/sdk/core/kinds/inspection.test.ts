@@ -3,11 +3,11 @@ import { systemClock } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import { HoldfastError } from "../errors.ts";
-import { list } from "./inspection.ts";
+import { listLockPage } from "./inspection.ts";
 
 const free = { kind: "mutex", fence: 7, serverNow: 1, holders: [], waiters: [] } as Partial<InspectReply>;
 
-it("list skips deleted locks and keys that aren't locks, but rejects if the store is unavailable", async () => {
+it("listLockPage skips deleted locks and keys that aren't locks, but rejects if the store is unavailable", async () => {
   const of = (...names: string[]) => {
     const commands = {
       list: async () => ({ names, cursor: "0" }),
@@ -17,7 +17,7 @@ it("list skips deleted locks and keys that aren't locks, but rejects if the stor
         return name === "gone" ? { ...free, kind: "unused" } : free;
       },
     };
-    return list(commands as Partial<LockCommands> as LockCommands, systemClock);
+    return listLockPage(commands as Partial<LockCommands> as LockCommands, systemClock);
   };
   expect((await of("gone", "foreign", "a")).locks.map(({ name }) => name)).toEqual(["a"]);
   await expect(of("a", "broken")).rejects.toMatchObject({ code: "unavailable" });

@@ -3,7 +3,7 @@ import type { LockCommands } from "../commands/lock-commands.ts";
 import { ignoreUnreadable } from "../commands/lock-scripts.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
-import { checkListStart } from "../names.ts";
+import { checkPrefixAndCursor } from "../names.ts";
 import type { NodeHealth, NodeState } from "../quorum/health.ts";
 import type { Json } from "../types.ts";
 import { checkKnown, checkWhole } from "../validate.ts";
@@ -61,9 +61,9 @@ export interface Inspection {
   readonly nodes?: readonly InspectedNode[];
 }
 
-export function inspection(name: string, reply: InspectReply, wallMs: number): Inspection {
+export function toInspection(name: string, reply: InspectReply, wallMs: number): Inspection {
   const { kind, capacity, used, fence, serverNow, waiting, holders, waiters, nodes } = reply;
-  const local = (server: number) => Math.floor(wallMs + server - serverNow);
+  const toLocalTime = (serverMs: number) => Math.floor(wallMs + serverMs - serverNow);
   return {
     name,
     kind: kind === "unused" ? undefined : kind,
@@ -71,9 +71,9 @@ export function inspection(name: string, reply: InspectReply, wallMs: number): I
     capacity,
     used,
     holders: holders.map(({ expiry, ...holder }) => {
-      return { ...holder, since: local(holder.fence / 1000), expiresAt: local(expiry) };
+      return { ...holder, since: toLocalTime(holder.fence / 1000), expiresAt: toLocalTime(expiry) };
     }),
-    waiters: waiters.map((waiter, i) => ({ ...waiter, position: i + 1, since: local(waiter.since) })),
+    waiters: waiters.map((waiter, i) => ({ ...waiter, position: i + 1, since: toLocalTime(waiter.since) })),
     waiting,
     lastFence: fence,
     ...(nodes && {
@@ -84,7 +84,7 @@ export function inspection(name: string, reply: InspectReply, wallMs: number): I
   };
 }
 
-export const SHOWN = 100;
+export const INSPECT_LIMIT = 100;
 
 /** Options for `locks.list`. */
 export interface ListOptions {
@@ -103,7 +103,7 @@ export interface LockPage {
   readonly cursor: string | undefined;
 }
 
-export async function list(
+export async function listLockPage(
   commands: LockCommands,
   clock: Clock,
   options: ListOptions = {},
@@ -113,24 +113,24 @@ export async function list(
     cursor = "0",
     limit = 100,
   } = checkKnown(options, ["prefix", "cursor", "limit"], "list option");
-  checkListStart(prefix, cursor);
+  checkPrefixAndCursor(prefix, cursor);
   checkWhole("limit", limit, 1, 1000);
   const { names, inspections, cursor: next } = await commands.list({ prefix, cursor, limit }, {});
   const replies = inspections ?? (await inspectNames(commands, names));
   const wallMs = clock.wall();
-  const known = replies.flatMap((reply, i) =>
-    reply && reply.kind !== "unused" ? [inspection(names[i] ?? "", reply, wallMs)] : [],
+  const locks = replies.flatMap((reply, i) =>
+    reply && reply.kind !== "unused" ? [toInspection(names[i] ?? "", reply, wallMs)] : [],
   );
-  return { locks: known, cursor: next === "0" ? undefined : next };
+  return { locks: locks, cursor: next === "0" ? undefined : next };
 }
 
 async function inspectNames(
   commands: LockCommands,
   names: readonly string[],
 ): Promise<(InspectReply | undefined)[]> {
-  const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(ignoreUnreadable);
+  const inspect = (name: string) => commands.inspect(name, INSPECT_LIMIT, {}).catch(ignoreUnreadable);
   if (!commands.inspectAll) return Promise.all(names.map(inspect));
-  const replies = await commands.inspectAll(names, SHOWN, {});
+  const replies = await commands.inspectAll(names, INSPECT_LIMIT, {});
   // The batch script checks `gone` for only a few waiters per lock. If a lock has more than one waiter, inspect that
   // lock separately.
   return Promise.all(names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspect(name) : replies[i])));

@@ -7,8 +7,8 @@ import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { pollingSchedule } from "../queue/poll-schedule.ts";
-import { POLL } from "../queue/wake-up-message.ts";
-import type { WakeUps } from "../queue/wake-up-stream.ts";
+import { POLL_WAKE_UP } from "../queue/wake-up-message.ts";
+import type { WakeUpStream } from "../queue/wake-up-stream.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate.ts";
 
 /** Options for `locks.latch`. */
@@ -77,9 +77,9 @@ const POLL_LIMIT_MS = 30_000;
 /** Timeout for the single poll when `waitMs` is 0. */
 const SINGLE_POLL_LIMIT_MS = 5000;
 
-export function latch(
+export function createLatch(
   context: LocksContext,
-  currentWakeUps: () => WakeUps,
+  currentWakeUps: () => WakeUpStream,
   name: string,
   options: LatchOptions,
 ): Latch {
@@ -87,12 +87,12 @@ export function latch(
   const { count, keepMs = HOUR_MS } = checkKnown(options, ["count", "keepMs"], "latch option");
   checkWhole("count", count, 1, MAX_LATCH_COUNT);
   checkMs("keepMs", keepMs, MIN_KEEP_MS, DAY_MS);
-  const read = { count, keepMs, attempt: "", n: 0 };
+  const readRequest = { count, keepMs, attempt: "", n: 0 };
 
   async function wait({ waitMs, signal }: ParsedOptions): Promise<void> {
     signal?.throwIfAborted();
-    const started = instant(clock);
-    const leftMs = () => waitMs - elapsedMs(clock, started);
+    const startedAt = instant(clock);
+    const leftMs = () => waitMs - elapsedMs(clock, startedAt);
     const wakeUps = currentWakeUps();
     const inbox = wakeUps.listen(randomToken(clock));
     const polling = pollingSchedule(clock, 2 * MAX_PAUSE_MS, false);
@@ -107,15 +107,15 @@ export function latch(
       subscribing = true;
       await wakeUps.ready();
       subscribing = false;
-      if (wakeUps.open) inbox.put(POLL);
+      if (wakeUps.open) inbox.put(POLL_WAKE_UP);
     }
 
     try {
       do {
-        const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
-        const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
+        const minBudgetMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
+        const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), minBudgetMs);
         const sentAt = instant(clock);
-        remaining = await context.commands.latch(name, read, {
+        remaining = await context.commands.latch(name, readRequest, {
           signal,
           budgetMs,
           patienceMs: leftMs(),
@@ -135,8 +135,8 @@ export function latch(
       } while (leftMs() > 0);
     } catch (error) {
       // The last poll may have failed only because the wait ended. That's reported as a timeout below.
-      const isLate = remaining !== undefined && leftMs() <= 0 && !signal?.aborted;
-      if (!isLate || (error as Partial<HoldfastError>).code !== "unavailable") throw error;
+      const isPastDeadline = remaining !== undefined && leftMs() <= 0 && !signal?.aborted;
+      if (!isPastDeadline || (error as Partial<HoldfastError>).code !== "unavailable") throw error;
       outage.cause = error;
     } finally {
       inbox.close();
@@ -153,14 +153,18 @@ export function latch(
   return {
     async countDown(n = 1, options = {}) {
       checkWhole("n", n, 1, MAX_LATCH_COUNT);
-      const checked = checkKnown(options, ["attemptId", "signal"], "countDown option");
-      const { signal, attemptId = randomToken(clock) } = parseOptions(checked, context.defaults, false);
+      const checkedOptions = checkKnown(options, ["attemptId", "signal"], "countDown option");
+      const { signal, attemptId = randomToken(clock) } = parseOptions(
+        checkedOptions,
+        context.defaults,
+        false,
+      );
       return context.commands.latch(name, { count, keepMs, attempt: attemptId, n }, { signal });
     },
     async wait(options = {}) {
-      const checked = checkKnown(options, ["waitMs", "signal"], "wait option");
-      await context.closing.run(parseOptions(checked, context.defaults, false), wait);
+      const checkedOptions = checkKnown(options, ["waitMs", "signal"], "wait option");
+      await context.closing.run(parseOptions(checkedOptions, context.defaults, false), wait);
     },
-    remaining: async () => context.commands.latch(name, { ...read, keepMs: 0 }, {}),
+    remaining: async () => context.commands.latch(name, { ...readRequest, keepMs: 0 }, {}),
   };
 }

@@ -9,7 +9,7 @@ import {
 } from "../lease/options.ts";
 import { checkMs, checkObject, checkSignal } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
-import { isDown, isExhausted } from "./outage.ts";
+import { isDown, isOutOfQuotaOrMemory } from "./outage.ts";
 
 /** Options for `lockedIfPossible`. */
 export interface LockedIfPossibleOptions extends RequestOptions {
@@ -21,10 +21,10 @@ export interface LockedIfPossibleOptions extends RequestOptions {
   readonly answerWithinMs?: number;
 }
 
-type Work<T> = (lease: Lease | undefined) => T | Promise<T>;
+type Callback<T> = (lease: Lease | undefined) => T | Promise<T>;
 
 /** The callback's result, or the error if the call failed before it acquired the lock or found it busy. */
-type Tried<T> =
+type TryResult<T> =
   | { readonly result: T }
   | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
 
@@ -33,8 +33,8 @@ const USAGE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
 const MIN_LIMIT_MS = 500;
 /** If a call overruns its time limit by more than this, a blocked thread or a Worker's stale clock delayed it. */
-const LATE_MS = 250;
-/** How many times outage detection restarts after a call overruns by `LATE_MS`. After that, the error is thrown. */
+const MAX_OVERRUN_MS = 250;
+/** How many times outage detection restarts after a call overruns by `MAX_OVERRUN_MS`. After that, the error is thrown. */
 const MAX_RESTARTS = 3;
 
 /**
@@ -71,7 +71,7 @@ export async function lockedIfPossible<T>(
 ): Promise<T> {
   if (typeof locks?.request !== "function")
     throw invalid(`lockedIfPossible needs a client, such as createLocks(), as its first argument: ${USAGE}.`);
-  const fn = args.pop() as Work<T>;
+  const fn = args.pop() as Callback<T>;
   if (typeof fn !== "function")
     throw invalid(`lockedIfPossible needs a function as its last argument: ${USAGE}.`);
   const [input = {}] = args as [LockedIfPossibleOptions?];
@@ -96,21 +96,25 @@ async function requestUnlessDown<T>(
   name: string,
   input: RequestOptions,
   answerWithinMs: number,
-  fn: Work<T>,
+  fn: Callback<T>,
 ): Promise<{ readonly result: T } | { readonly outage: HoldfastError }> {
-  const started = instant(systemClock);
+  const startedAt = instant(systemClock);
   // Only the first `locks.request` call uses `attemptId`. A failed call is canceled in the background by its ID. If a
   // later call reused the ID, that cancellation would end its lease.
-  const { attemptId: _, ...reusable } = input;
-  const remaining = (): RequestOptions =>
+  const { attemptId: _, ...retryOptions } = input;
+  const remainingOptions = (): RequestOptions =>
     input.waitMs === undefined
-      ? reusable
-      : { ...reusable, waitMs: input.waitMs - elapsedMs(systemClock, started) };
+      ? retryOptions
+      : { ...retryOptions, waitMs: input.waitMs - elapsedMs(systemClock, startedAt) };
 
   let hasRun = false;
 
   /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
-  async function tryWithin(limitMs: number, options: RequestOptions, more?: RetryWindow): Promise<Tried<T>> {
+  async function tryWithin(
+    limitMs: number,
+    options: RequestOptions,
+    overrides?: RetryWindow,
+  ): Promise<TryResult<T>> {
     let sentAt = instant(systemClock);
     let hasResponded = false;
     let wasRetried = false;
@@ -123,11 +127,11 @@ async function requestUnlessDown<T>(
       onStart: () => (sentAt = instant(systemClock)),
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasResponded = true),
-      ...more,
+      ...overrides,
     };
-    const limited: WithRetryWindow = { ...options, [RETRY_WINDOW]: retryWindow };
+    const limitedOptions: WithRetryWindow = { ...options, [RETRY_WINDOW]: retryWindow };
     try {
-      const result = await locks.request(name, limited, (lease) => {
+      const result = await locks.request(name, limitedOptions, (lease) => {
         hasResponded = true;
         hasRun = true;
         return fn(lease);
@@ -142,16 +146,16 @@ async function requestUnlessDown<T>(
 
   /** Set while the next call is the one that confirms an outage. */
   let confirmWithinMs: number | undefined;
-  for (let options = input, restarts = 0; ; options = remaining()) {
+  for (let options = input, restarts = 0; ; options = remainingOptions()) {
     const limitMs = confirmWithinMs ?? answerWithinMs;
-    const tried = await tryWithin(limitMs, options, confirmWithinMs ? NO_RETRIES : undefined);
-    if ("result" in tried) return tried;
-    const { error, wasRetried, tookMs } = tried;
+    const outcome = await tryWithin(limitMs, options, confirmWithinMs ? NO_RETRIES : undefined);
+    if ("result" in outcome) return outcome;
+    const { error, wasRetried, tookMs } = outcome;
 
-    if (isExhausted(error)) {
+    if (isOutOfQuotaOrMemory(error)) {
       // A full database can't add a waiter to the queue, but it can still report that the lock is held. Check that with
       // a non-waiting call before failing open.
-      const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
+      const probe = await tryWithin(answerWithinMs, { ...retryOptions, waitMs: 0 }, NO_RETRIES).catch(
         (thrown) => {
           // A `timeout` from the probe means the lock is held. Throw the original `refused` error, as `request`
           // would, because it explains why the caller can't wait for the lock.
@@ -164,11 +168,11 @@ async function requestUnlessDown<T>(
     }
     if (!isDown(error)) {
       // After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as `request` does.
-      const rest = remaining();
-      if (!isTemporary(error) || (rest.waitMs !== undefined && rest.waitMs <= 0)) throw error;
-      return { result: await locks.request(name, rest, fn) };
+      const nextOptions = remainingOptions();
+      if (!isTemporary(error) || (nextOptions.waitMs !== undefined && nextOptions.waitMs <= 0)) throw error;
+      return { result: await locks.request(name, nextOptions, fn) };
     }
-    if (tookMs > limitMs + LATE_MS) {
+    if (tookMs > limitMs + MAX_OVERRUN_MS) {
       if (++restarts > MAX_RESTARTS) throw error;
       confirmWithinMs = undefined;
     } else if (confirmWithinMs) {

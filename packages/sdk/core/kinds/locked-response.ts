@@ -1,6 +1,6 @@
 import { abortWith, combineSignals } from "../abort.ts";
 import { BodyRelay } from "../calls/body-relay.ts";
-import { copyOf, partsToCopy } from "../calls/fetched-body.ts";
+import { copyResponse, partsToCopy } from "../calls/fetched-body.ts";
 import type { LockVerbs } from "../calls/lock-methods.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
@@ -103,63 +103,65 @@ export async function lockedResponse(
   } = input as RequestOptions & DisconnectOptions;
   checkFlag("cancelOnDisconnect", cancelOnDisconnect);
   const options = { ...rest, release, [DEFAULT_HOLD_MS]: RESPONSE_HOLD_MS };
-  const request = (work: unknown) => locks.request(...args, options, work);
-  return await respondUnder(request, fn as Respond, rest.signal, cancelOnDisconnect);
+  const request = (callback: unknown) => locks.request(...args, options, callback);
+  return await respondUnderLock(request, fn as ResponseCallback, rest.signal, cancelOnDisconnect);
 }
 
-type Respond = (lease: Lease) => Response | Promise<Response>;
+type ResponseCallback = (lease: Lease) => Response | Promise<Response>;
 
 /**
  * The body is read inside the `request` callback, so `request` takes care of renewing and releasing the lease. This
  * also makes `waitUntil` and `close()` wait for the body.
  */
-function respondUnder(
-  request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,
-  fn: Respond,
+function respondUnderLock(
+  request: (callback: (lease: Lease) => Promise<void>) => Promise<unknown>,
+  fn: ResponseCallback,
   signal: AbortSignal | undefined,
   cancelOnDisconnect: boolean,
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
     let response: Response;
     let relay: BodyRelay | undefined;
-    let stop: AbortSignal | undefined;
-    const canceled = new AbortController();
+    let stopSignal: AbortSignal | undefined;
+    const cancelController = new AbortController();
 
     async function onCancel(reason: unknown): Promise<void> {
       if (!cancelOnDisconnect) return;
-      abortWith(canceled, reason);
+      abortWith(cancelController, reason);
       await released.catch(() => {});
     }
 
-    async function work(lease: Lease): Promise<void> {
+    async function runAndRelay(lease: Lease): Promise<void> {
       response = checkResponse(await fn(lease));
-      const lost = actualLossSignal(lease);
-      const first = cancelOnDisconnect ? combineSignals(lost, signal, canceled.signal) : undefined;
-      stop = first?.signal;
+      const lossSignal = actualLossSignal(lease);
+      const combined = cancelOnDisconnect
+        ? combineSignals(lossSignal, signal, cancelController.signal)
+        : undefined;
+      stopSignal = combined?.signal;
       try {
-        const parts = response.body && (await partsToCopy(response, response.body, stop ?? lost));
-        if (lost.aborted) parts?.body.cancel(lost.reason).catch(() => {});
-        lost.throwIfAborted();
+        const parts = response.body && (await partsToCopy(response, response.body, stopSignal ?? lossSignal));
+        if (lossSignal.aborted) parts?.body.cancel(lossSignal.reason).catch(() => {});
+        lossSignal.throwIfAborted();
         if (!parts) return;
-        const started = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
-        resolve(copyOf(response, { ...parts, body: started.body }));
-        relay = started;
-        await relay.readSource(stop ?? lost);
+        const newRelay = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
+        resolve(copyResponse(response, { ...parts, body: newRelay.body }));
+        relay = newRelay;
+        await relay.readSource(stopSignal ?? lossSignal);
       } finally {
-        first?.stop();
-        if (first && relay?.sourceCleanup)
-          await raceTimeout(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
+        combined?.stop();
+        if (combined && relay?.sourceCleanup)
+          await raceTimeout(systemClock, CLEANUP_MS, relay.sourceCleanup, lossSignal);
       }
     }
 
     async function fail(error: unknown): Promise<void> {
       if (!relay) return reject(error);
-      const wasRequested = stop?.aborted && error === stop.reason;
+      const wasRequested = stopSignal?.aborted && error === stopSignal.reason;
       if (!(await relay.fail(error)) && !wasRequested)
         console.error("holdfast: the body of a lockedResponse failed after its reader disconnected.", error);
     }
 
-    const released = request(work);
+    const released = request(runAndRelay);
     released.then(() => (relay ? relay.close() : resolve(response)), fail);
   });
 }

@@ -9,7 +9,7 @@ import {
 import { registerWorkContext } from "../calls/piggyback.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
-import { disposable } from "../disposable.ts";
+import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
 import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/options.ts";
@@ -109,7 +109,7 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
 /** Like `createMutexes`, but messages refer to `apiName`, the function or class that the user called. */
 export function createMutexesFor(apiName: string, options: LocksOptions): Mutexes {
   const connection = connectToStore(apiName, options, leaseCommands);
-  return mutexes(createContext(connection, options));
+  return buildMutexes(createContext(connection, options));
 }
 
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
@@ -129,10 +129,10 @@ export function createTaskMutexes(apiName: string, options: LocksOptions): TaskM
   };
 }
 
-export function mutexes(context: ClientContext): Mutexes {
+export function buildMutexes(context: ClientContext): Mutexes {
   const { close } = context.closing;
   if ("values" in context.commands) registerWorkContext({ close }, context);
-  return disposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
+  return makeDisposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
       acquire: (name, input) => acquireLock(context, mutexTarget(name), input),
       tryAcquire: (name, input) => tryAcquireLock(context, mutexTarget(name), input),

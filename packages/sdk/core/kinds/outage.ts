@@ -4,7 +4,7 @@ import { type HoldfastError, hasCode, OutageError } from "../errors.ts";
 const LOCAL_PROBLEM =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|dns (error|lookup)|certificate|_(CERT|SSL|TLS)_|bad port|FailedToOpenSocket|E[MN]FILE/i;
 
-export function isExhausted(error: unknown): error is HoldfastError {
+export function isOutOfQuotaOrMemory(error: unknown): error is HoldfastError {
   return hasCode(error, "refused") && (error.reason === "quota" || error.reason === "out-of-memory");
 }
 

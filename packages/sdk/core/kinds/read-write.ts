@@ -1,6 +1,6 @@
 import type { LocksContext } from "../calls/context.ts";
-import { type LockVerbs, lockVerbs } from "../calls/lock-methods.ts";
-import { invalid, withLock } from "../errors.ts";
+import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
+import { invalid, withLockNames } from "../errors.ts";
 import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -33,9 +33,9 @@ export interface ReadWriteLock {
   upgrade(lease: Lease): Promise<Lease>;
 }
 
-export function readWriteLock(context: LocksContext, name: string): ReadWriteLock {
-  const verbs = (mode: LeaseMode) =>
-    lockVerbs(context, (weight) => {
+export function createReadWriteLock(context: LocksContext, name: string): ReadWriteLock {
+  const methodsFor = (mode: LeaseMode) =>
+    createLockMethods(context, (weight) => {
       if (weight !== undefined) throw invalid("weight is only for semaphores.");
       return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: MODE_WEIGHTS[mode], mode };
     });
@@ -54,15 +54,15 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
     const send: SendConvert = (...request) =>
       context.releases.after([name], undefined, () => sendNow(...request));
     await convert(send, lease.leaseState, mode).catch((error) => {
-      throw withLock(error, [name]);
+      throw withLockNames(error, [name]);
     });
     lease.checkHeld();
     return lease;
   };
 
   return {
-    read: verbs("shared"),
-    write: verbs("exclusive"),
+    read: methodsFor("shared"),
+    write: methodsFor("exclusive"),
     downgrade: convertTo("shared"),
     upgrade: convertTo("exclusive"),
   };

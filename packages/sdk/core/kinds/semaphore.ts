@@ -1,5 +1,5 @@
 import type { LocksContext } from "../calls/context.ts";
-import { type LockVerbs, lockVerbs } from "../calls/lock-methods.ts";
+import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
 import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
@@ -24,18 +24,22 @@ export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquire
   resize(permits: number): Promise<void>;
 }
 
-export function semaphore(context: LocksContext, name: string, options: { permits: number }): Semaphore {
-  const check = (permits: unknown) => checkWhole("permits", permits, 1, MAX_PERMITS);
-  let capacity = check(checkKnown(options, ["permits"], "semaphore option").permits);
-  const target = (weight = 1): Target => {
+export function createSemaphore(
+  context: LocksContext,
+  name: string,
+  options: { permits: number },
+): Semaphore {
+  const checkPermits = (permits: unknown) => checkWhole("permits", permits, 1, MAX_PERMITS);
+  let capacity = checkPermits(checkKnown(options, ["permits"], "semaphore option").permits);
+  const createTarget = (weight = 1): Target => {
     checkWhole("weight", weight, 1, capacity);
     return { name, kind: "semaphore", capacity, weight, mode: "shared" };
   };
   return {
-    ...lockVerbs(context, target),
+    ...createLockMethods(context, createTarget),
     async resize(permits) {
-      check(permits);
-      await context.commands.resize({ ...target(), capacity: permits }, randomToken(context.clock), {});
+      checkPermits(permits);
+      await context.commands.resize({ ...createTarget(), capacity: permits }, randomToken(context.clock), {});
       capacity = permits;
     },
   };

@@ -7,7 +7,7 @@ import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
 import type { RedisCommand } from "../commands/reply-types.ts";
 import { MAX_CHANGED_NAMES } from "../commands/slots.ts";
 import type { BatchFailure, BatchResult, TransactionCommands } from "../commands/transaction-commands.ts";
-import { CommandFailedError, invalid, withLock } from "../errors.ts";
+import { CommandFailedError, invalid, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { type ParsedOptions, parseOptions, type RequestOptions } from "../lease/options.ts";
@@ -46,7 +46,7 @@ export interface TransactionResult<Replies = Reply[]> {
   readonly writeReplies: Reply[] | undefined;
 }
 
-const DOUBTS: UnknownOutcomeText = {
+const UNKNOWN_OUTCOME_TEXT: UnknownOutcomeText = {
   outcome:
     "the transaction may have applied all, none, or only the first few of its writes (never twice). If you retry, " +
     "check the keys before reapplying the change.",
@@ -71,23 +71,23 @@ export async function transaction<Replies>(
     );
   const reads = transactions.prepare("read", inputReads, names);
   return runToCompletion(context, async () => {
-    const { lease, read } = await takeAndRead(context, transactions, names, reads, options);
+    const { lease, read } = await acquireAndRead(context, transactions, names, reads, options);
     lease.leaseState.storesResult = true;
     return runUnderLease(context, lease, release, async () => {
-      if (read.status === "failed") throw commandFailed("read", reads, read, names);
+      if (read.status === "failed") throw commandFailedError("read", reads, read, names);
       const readReplies = read.replies as Replies;
       const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
       if (writes.names.length === 0) return { written: false, readReplies, writeReplies: [] };
-      const result = await writeOnce(transactions, lease, DOUBTS, (...held) =>
-        transactions.commit(writes, names, ...held),
+      const result = await writeOnce(transactions, lease, UNKNOWN_OUTCOME_TEXT, (...releaseArgs) =>
+        transactions.commit(writes, names, ...releaseArgs),
       );
-      if (result.status === "failed") throw commandFailed("write", writes, result, names);
+      if (result.status === "failed") throw commandFailedError("write", writes, result, names);
       return { written: true, readReplies, writeReplies: result.replies };
     });
   });
 }
 
-async function takeAndRead(
+async function acquireAndRead(
   context: LocksContext,
   transactions: TransactionCommands,
   names: readonly string[],
@@ -102,22 +102,24 @@ async function takeAndRead(
     return { lease: lease as HeldLease, read: work as BatchResult };
   }
   let read: BatchResult | undefined;
-  const sendForAll: LockCommands["acquireAll"] = async (...request) => {
+  const sendWithPiggyback: LockCommands["acquireAll"] = async (...request) => {
     const { lock, work } = await transactions.beginAll(reads, ...request);
     read = work;
     return lock;
   };
-  const lease = await context.closing.run(options, (open) =>
-    context.releases.after(names, open.signal, () => acquireAll(context.current, names, open, sendForAll)),
+  const lease = await context.closing.run(options, (callOptions) =>
+    context.releases.after(names, callOptions.signal, () =>
+      acquireAll(context.current, names, callOptions, sendWithPiggyback),
+    ),
   );
   return { lease: lease as HeldLease, read: read as BatchResult };
 }
 
 function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, input: TransactionOptions) {
-  const list = typeof locks === "string" ? [locks] : locks;
-  if (!Array.isArray(list) || list.length === 0 || list.length > MAX_CHANGED_NAMES)
+  const nameList = typeof locks === "string" ? [locks] : locks;
+  if (!Array.isArray(nameList) || nameList.length === 0 || nameList.length > MAX_CHANGED_NAMES)
     throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
-  const names = checkNames(list);
+  const names = checkNames(nameList);
   if (typeof fn !== "function")
     throw invalid(
       "transaction needs a function as its third argument: transaction(locks, reads, fn, options).",
@@ -132,7 +134,7 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, in
   return { names, release: parseRelease(context, release), options };
 }
 
-function commandFailed(
+function commandFailedError(
   kind: BatchKind,
   batch: Batch,
   failure: BatchFailure,
@@ -140,12 +142,12 @@ function commandFailed(
 ): unknown {
   const { index, reason = "the Redis error reply was lost" } = failure;
   const appliedWrites = kind === "write" ? index : 0;
-  const applied =
+  const appliedText =
     appliedWrites === 1 ? "The write before it was" : `The ${appliedWrites} writes before it were`;
   const outcome =
     appliedWrites === 0
       ? "Nothing was written."
-      : `${applied} applied, and Redis doesn't roll back. No later writes ran.`;
+      : `${appliedText} applied, and Redis doesn't roll back. No later writes ran.`;
   const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcome}`;
-  return withLock(new CommandFailedError(message, appliedWrites), names);
+  return withLockNames(new CommandFailedError(message, appliedWrites), names);
 }

@@ -3,9 +3,9 @@ import { acquireWith } from "../calls/piggyback.ts";
 import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
 import { writeOnce } from "../calls/write-once.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
-import { NOT_TEXT } from "../commands/utf8-check.ts";
-import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
-import { HoldfastError, invalid, withLock } from "../errors.ts";
+import { NOT_UTF8_MESSAGE } from "../commands/utf8-check.ts";
+import type { ValueCommands, ValueSnapshot, ValueWrite } from "../commands/value-commands.ts";
+import { HoldfastError, invalid, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { parseOptions, type RequestOptions } from "../lease/options.ts";
@@ -63,14 +63,14 @@ export async function update(
         "the fencing token with your write.",
     );
   return runToCompletion(context, async () => {
-    const { work: read, ...taken } = await acquireWith(context, name, options, acquire, (...request) =>
+    const { work: read, ...acquired } = await acquireWith(context, name, options, acquire, (...request) =>
       values.acquireAndRead(key, ...request),
     );
-    const lease = taken.lease as HeldLease;
+    const lease = acquired.lease as HeldLease;
     lease.leaseState.storesResult = true;
     return runUnderLease(context, lease, release, async () => {
-      if (read === "not-text") throw notText(key, name);
-      if (typeof read !== "object") throw notAString(key, name);
+      if (read === "not-text") throw notUtf8Error(key, name);
+      if (typeof read !== "object") throw wrongTypeError(key, name);
       const value = checkResult(await fn(read.value, lease));
       if (value === undefined) return read.value;
       await writeIfHeld(values, lease, key, planWrite(read, value, ttls));
@@ -79,7 +79,7 @@ export async function update(
   });
 }
 
-function planWrite(read: ValueFound, value: string | null, ttls: ValueTtls): ValueWrite {
+function planWrite(read: ValueSnapshot, value: string | null, ttls: ValueTtls): ValueWrite {
   if (value === null) return { read, type: "delete" };
   // The write only applies if the key is unchanged, so the read reliably shows whether the key is new.
   const ttlMs = ttls.valueTtlMs ?? (read.value === null ? ttls.initialValueTtlMs : undefined);
@@ -93,15 +93,15 @@ async function writeIfHeld(
   key: string,
   write: ValueWrite,
 ): Promise<void> {
-  const doubts = {
+  const unknownOutcomeText = {
     outcome: `the key ${JSON.stringify(key)} may or may not have been written; if you retry, check the value before reapplying the change.`,
     stopped: "the database stopped the write partway, and the key changed before the retry.",
   };
-  const { status } = await writeOnce(values, lease, doubts, async (...release) => {
-    const { wasHeld, work } = await values.writeAndRelease(key, write, ...release);
+  const { status } = await writeOnce(values, lease, unknownOutcomeText, async (...releaseArgs) => {
+    const { wasHeld, work } = await values.writeAndRelease(key, write, ...releaseArgs);
     return { wasHeld, work: { status: work } };
   });
-  if (status === "conflict") throw conflict(key, lease.name, write.read);
+  if (status === "conflict") throw conflictError(key, lease.name, write.read);
 }
 
 function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, input: UpdateOptions) {
@@ -120,8 +120,8 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, in
     throw invalid(
       "pass either valueTtlMs (reset on every write) or initialValueTtlMs (new keys only), not both.",
     );
-  const own = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
-  const options = parseOptions(rest, context.defaults, true, own);
+  const extraOptionNames = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
+  const options = parseOptions(rest, context.defaults, true, extraOptionNames);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid('update needs its own lease, so it doesn\'t accept "attemptId" or "within".');
   return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
@@ -145,22 +145,22 @@ function isWellFormed(text: string): boolean {
   return !/\p{Cs}/u.test(text);
 }
 
-function notAString(key: string, name: string): unknown {
+function wrongTypeError(key: string, name: string): unknown {
   const message = `the key ${JSON.stringify(key)} holds another data type, but update only supports strings.`;
-  return withLock(new HoldfastError("kind-mismatch", message), [name]);
+  return withLockNames(new HoldfastError("kind-mismatch", message), [name]);
 }
 
-function notText(key: string, name: string): unknown {
+function notUtf8Error(key: string, name: string): unknown {
   const message =
-    `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Nothing was written. Store binary data as base64, or use a ` +
+    `the value of ${JSON.stringify(key)} ${NOT_UTF8_MESSAGE}. Nothing was written. Store binary data as base64, or use a ` +
     "transaction to change a bitmap.";
-  return withLock(new HoldfastError("kind-mismatch", message), [name]);
+  return withLockNames(new HoldfastError("kind-mismatch", message), [name]);
 }
 
-function conflict(key: string, name: string, read: ValueFound): unknown {
-  const what = read.value === null ? "was created" : "expired or was changed or deleted";
+function conflictError(key: string, name: string, read: ValueSnapshot): unknown {
+  const change = read.value === null ? "was created" : "expired or was changed or deleted";
   const message =
-    `the key ${JSON.stringify(key)} ${what} while the update callback ran, so nothing was written. Call update again ` +
+    `the key ${JSON.stringify(key)} ${change} while the update callback ran, so nothing was written. Call update again ` +
     "to use the current value. If this happens often, another writer isn't using the same lock and namespace.";
-  return withLock(new HoldfastError("conflict", message), [name]);
+  return withLockNames(new HoldfastError("conflict", message), [name]);
 }

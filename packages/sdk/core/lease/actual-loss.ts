@@ -10,9 +10,9 @@ export function actualLossSignal(lease: Lease): AbortSignal {
   const { signal } = lease;
   if (!isHeldLease(lease)) return signal;
   const state = lease.leaseState;
-  const lost = new AbortController();
-  const awaitEnd = () => state.onEnd(() => state.loss && abortWith(lost, signal.reason));
-  if (signal.aborted) awaitEnd();
-  else onAbort(signal, awaitEnd);
-  return polyfillSignal(lost.signal);
+  const lossController = new AbortController();
+  const abortOnLoss = () => state.onEnd(() => state.loss && abortWith(lossController, signal.reason));
+  if (signal.aborted) abortOnLoss();
+  else onAbort(signal, abortOnLoss);
+  return polyfillSignal(lossController.signal);
 }

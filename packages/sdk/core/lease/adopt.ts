@@ -41,7 +41,7 @@ function parseLeaseJSON(value: unknown): LeaseInfo {
   const { names = [json.name], fences = [json.fence], weight = 1 } = json;
   const kind: LockKind = json.kind ?? "mutex";
   checkTtl(ttlMs);
-  const valid = {
+  const fieldValidity = {
     names: Array.isArray(names) && names.length > 0,
     kind: ["mutex", "readwrite", "semaphore"].includes(kind),
     weight: isNonNegativeInteger(weight),
@@ -54,7 +54,7 @@ function parseLeaseJSON(value: unknown): LeaseInfo {
     acquiredAt: isNonNegativeInteger(acquiredAt),
     expiresAt: isNonNegativeInteger(expiresAt),
   };
-  for (const [field, isValid] of Object.entries(valid))
+  for (const [field, isValid] of Object.entries(fieldValidity))
     if (!isValid) throw invalid(`adopt: the lease's ${field} is invalid.`);
   for (const name of names) checkName(name);
   const claim = { owner, attempt: attemptId };

@@ -4,7 +4,7 @@ import { HoldfastError } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
 import { createCleanUp } from "./cleanup.ts";
-import { neverSettles, timesOut } from "./test-leases.ts";
+import { neverSettles, rejectAfterBudget } from "./test-leases.ts";
 
 let clock: CountingClock;
 beforeEach(() => {
@@ -92,7 +92,7 @@ describe("the background cleanup queue", () => {
 
   it("finishes within 5 s of recovery after a long period of request timeouts", async () => {
     const { send, add, work } = queue();
-    send.mockImplementation(timesOut);
+    send.mockImplementation(rejectAfterBudget);
     void add(3_600_000);
     await vi.advanceTimersByTimeAsync(600_000);
     send.mockImplementation(async () => {});

@@ -1,11 +1,11 @@
-import type { Background } from "../background.ts";
+import type { RunInBackground } from "../background.ts";
 import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
 import { captureContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import { splitIntoChunks } from "./chunks.ts";
-import type { Failures, Task } from "./request-batcher.ts";
+import type { FailureCount, Task } from "./request-batcher.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
 
 /**
@@ -31,24 +31,24 @@ export interface CleanUp {
 
 export interface CleanUpContext {
   readonly clock: Clock;
-  readonly background: Background;
+  readonly background: RunInBackground;
   /** Removes multiple attempts' orphans in one request, if the store supports it. */
   readonly together?: ((orphans: readonly Leftover[], options: RunOptions) => Promise<unknown>) | undefined;
   /** Default: a dedicated scheduler. */
   readonly scheduler?: Scheduler;
 }
 
-interface Removal extends Task {
+interface CleanupTask extends Task {
   readonly orphans: readonly Leftover[];
   readonly sendAlone: (options: RunOptions) => Promise<unknown>;
 }
 
 /**
- * The per-request timeout starts at `MIN_LIMIT_MS` and doubles after each failure, up to `MAX_LIMIT_MS`. Even with
+ * The per-request timeout starts at `MIN_TIMEOUT_MS` and doubles after each failure, up to `MAX_TIMEOUT_MS`. Even with
  * maximum backoff, a request succeeds within 5 seconds after the store recovers.
  */
-const MIN_LIMIT_MS = 1000;
-const MAX_LIMIT_MS = 2500;
+const MIN_TIMEOUT_MS = 1000;
+const MAX_TIMEOUT_MS = 2500;
 
 /** Creates a client's cleanup queue. Performs no I/O until orphans are added. */
 export function createCleanUp({
@@ -57,54 +57,59 @@ export function createCleanUp({
   together,
   scheduler = createScheduler(clock, captureContext()),
 }: CleanUpContext): CleanUp {
-  async function send(removals: readonly Removal[], input: Failures): Promise<readonly unknown[]> {
+  async function send(tasks: readonly CleanupTask[], input: FailureCount): Promise<readonly unknown[]> {
     const failures = typeof input === "number" ? input : input.failures;
-    const ms = Math.min(MIN_LIMIT_MS * 2 ** failures, MAX_LIMIT_MS);
+    const timeoutMs = Math.min(MIN_TIMEOUT_MS * 2 ** failures, MAX_TIMEOUT_MS);
     // The scheduler retries, so the store must not.
-    const options: RunOptions = { background: true, budgetMs: ms, attemptMs: ms, retryWhile: () => false };
-    const [first, second] = removals as [Removal, Removal?];
+    const options: RunOptions = {
+      background: true,
+      budgetMs: timeoutMs,
+      attemptMs: timeoutMs,
+      retryWhile: () => false,
+    };
+    const [first, second] = tasks as [CleanupTask, CleanupTask?];
     try {
       if (together && second) {
-        const orphans = removals.flatMap((removal) => removal.orphans);
+        const orphans = tasks.flatMap((task) => task.orphans);
         await Promise.all(splitIntoChunks(orphans).map((chunk) => together(chunk, options)));
       } else await first.sendAlone(options);
     } catch (error) {
-      if (second || mayBeTemporary(error)) return removals.map(() => error);
+      if (second || mayBeTemporary(error)) return tasks.map(() => error);
     }
-    for (const removal of removals) removal.expire();
-    return removals.map(() => undefined);
+    for (const task of tasks) task.expire();
+    return tasks.map(() => undefined);
   }
 
-  const unfinished = new Set<Removal>();
+  const pendingTasks = new Set<CleanupTask>();
   return {
     get size() {
-      return unfinished.size;
+      return pendingTasks.size;
     },
     add(expiresInMs, orphans, sendAlone) {
-      const until = { from: instant(clock), ms: expiresInMs };
-      const removed = new Promise<void>((resolve) => {
-        const removal: Removal = {
+      const deadline = { from: instant(clock), ms: expiresInMs };
+      const completion = new Promise<void>((resolve) => {
+        const task: CleanupTask = {
           names: orphans.map(({ name }) => name),
           inContext: captureContext(),
-          leftMs: () => msUntil(clock, until),
+          leftMs: () => msUntil(clock, deadline),
           isUrgent: false,
           // This is longer than the request timeout, so a request normally settles first. A resend only happens if the
           // runtime drops a request and never settles its promise.
-          resendAfterMs: () => 2 * MAX_LIMIT_MS,
+          resendAfterMs: () => 2 * MAX_TIMEOUT_MS,
           expire() {
-            unfinished.delete(removal);
+            pendingTasks.delete(task);
             resolve();
           },
           // Tasks that share a `send` function are batched. If the store can't batch, give each task its own function.
-          send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
+          send: together ? send : (tasks: readonly CleanupTask[], failures) => send(tasks, failures),
           orphans,
           sendAlone,
         };
-        unfinished.add(removal);
-        scheduler.add(removal);
+        pendingTasks.add(task);
+        scheduler.add(task);
       });
-      background(removed);
-      return removed;
+      background(completion);
+      return completion;
     },
     answered: scheduler.answered,
   };

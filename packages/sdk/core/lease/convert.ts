@@ -1,7 +1,7 @@
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
-import { retryFor } from "../store/retry.ts";
+import { retryOptionsFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -13,7 +13,7 @@ export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
   exclusive: READ_WRITE_CAPACITY,
 };
 
-const BEFORE_ALL_FENCES = 0;
+const OUTDATED_FENCE = 0;
 
 /**
  * Converts a read/write lock's lease to the given mode, after any earlier conversions finish.
@@ -22,7 +22,7 @@ const BEFORE_ALL_FENCES = 0;
  */
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
-    await fetchMode(send, lease, retryFor(lease.budgetMs()));
+    await fetchMode(send, lease, retryOptionsFor(lease.budgetMs()));
     // If an earlier conversion got no response, it may have changed the fencing token. Resend that conversion first to
     // learn the current token.
     const pendingMode = lease.unansweredConversion;
@@ -39,17 +39,17 @@ export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): 
 
 async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
   lease.checkHeld();
-  const { name, fence, terms: before } = lease;
+  const { name, fence, terms: previousTerms } = lease;
   const weight = MODE_WEIGHTS[mode];
   // Other readers can join as soon as the request arrives, so stop treating the lease as exclusive now.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
-  const options = retryFor(lease.budgetMs());
-  const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
+  const options = retryOptionsFor(lease.budgetMs());
+  const reply = await send(name, previousTerms.claim, fence, mode, weight, options).catch((error) => {
     // Only undo the local mode change on `kind-mismatch`. After any other error, the store may have converted the lease
     // on an earlier try.
     if (hasCode(error, "kind-mismatch")) {
-      lease.recordMode(before.mode, before.weight, fence);
+      lease.recordMode(previousTerms.mode, previousTerms.weight, fence);
       lease.unansweredConversion = undefined;
     }
     throw error;
@@ -73,7 +73,7 @@ export async function fetchMode(send: SendConvert, lease: LeaseState, options: R
   const { claim, mode: knownMode } = terms;
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
-    const reply = await send(lease.name, claim, BEFORE_ALL_FENCES, mode, MODE_WEIGHTS[mode], options);
+    const reply = await send(lease.name, claim, OUTDATED_FENCE, mode, MODE_WEIGHTS[mode], options);
     // Another call finished first, or this client converted the lease in the meantime.
     if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;

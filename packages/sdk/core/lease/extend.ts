@@ -45,7 +45,7 @@ export async function sendExtensions(
   options: RunOptions,
 ): Promise<TimedExtendReply[]> {
   const { clock } = context;
-  const started = instant(clock);
+  const startedAt = instant(clock);
   const needModeCheck = extensions.filter(({ lease }) => lease.needsModeCheck);
   const failures = needModeCheck.length > 0 ? await fetchModes(context, needModeCheck, options) : undefined;
   const rows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
@@ -55,7 +55,7 @@ export async function sendExtensions(
   return extensions.map(({ lease }) => {
     const reply = combineReplies(replies.splice(0, lease.terms.names.length));
     const failure = failures?.has(lease) && { remainingMs: -1, error: failures.get(lease) };
-    return { ...reply, ...failure, durationMs: elapsedMs(clock, started) };
+    return { ...reply, ...failure, durationMs: elapsedMs(clock, startedAt) };
   });
 }
 
@@ -79,9 +79,9 @@ async function fetchModes(
 ): Promise<Map<LeaseState, unknown>> {
   const failures = new Map<LeaseState, unknown>();
   const send = commands.convert?.bind(commands);
-  const fetchOne = ({ lease }: Extension) =>
+  const fetchLeaseMode = ({ lease }: Extension) =>
     send && fetchMode(send, lease, options).catch((error) => failures.set(lease, error));
-  await Promise.all(extensions.map(fetchOne));
+  await Promise.all(extensions.map(fetchLeaseMode));
   return failures;
 }
 
@@ -98,9 +98,9 @@ export async function extendNames(
       options.onSend?.();
     };
     try {
-      const remaining = await commands.extend(chunk, { ...options, onSend });
-      return remaining.map((remainingMs) =>
-        remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodes() } : { sentAt, remainingMs },
+      const remainingTimes = await commands.extend(chunk, { ...options, onSend });
+      return remainingTimes.map((remainingMs) =>
+        remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodesError() } : { sentAt, remainingMs },
       );
     } catch (error) {
       return chunk.map(() => ({ sentAt, remainingMs: -1, error }));
@@ -115,11 +115,11 @@ export function combineReplies(replies: readonly ExtendReply[]): ExtendReply {
     next.sentAt.now < earliest.sentAt.now ? next : earliest,
   );
   if (replies.some(({ remainingMs }) => remainingMs === 0)) return { sentAt, remainingMs: 0 };
-  const failed = replies.find(({ remainingMs }) => remainingMs < 0);
-  return failed ?? { sentAt, remainingMs: Math.min(...replies.map(({ remainingMs }) => remainingMs)) };
+  const failedReply = replies.find(({ remainingMs }) => remainingMs < 0);
+  return failedReply ?? { sentAt, remainingMs: Math.min(...replies.map(({ remainingMs }) => remainingMs)) };
 }
 
-function tooFewNodes(): HoldfastError {
+function tooFewNodesError(): HoldfastError {
   return new HoldfastError(
     "unavailable",
     "too few nodes responded in time to tell whether the lease is still held.",

@@ -16,7 +16,7 @@ export interface LeaseInfo {
   readonly acquiredAt: number;
 }
 
-export function covers(
+export function coversTarget(
   info: LeaseInfo,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,
 ): boolean {

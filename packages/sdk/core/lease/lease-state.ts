@@ -15,19 +15,19 @@ import { LeaseTimer } from "./lease-timer.ts";
 
 export type LeaseOrigin = "granted" | "adopted";
 
-const CLOSED = "its client was closed";
-const REVOKED = "its client was closed or has released all leases";
+const CLOSED_CAUSE = "its client was closed";
+const REVOKED_CAUSE = "its client was closed or has released all leases";
 
 /** Abort reasons created by `close()`. Derived signals share the same reason. */
-const closeReasons = /* @__PURE__ */ new WeakMap<object, LeaseState>();
+const leaseByCloseReason = /* @__PURE__ */ new WeakMap<object, LeaseState>();
 
 /** Whether any client's `close()` aborted this signal, directly or through a parent signal. */
 export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
-  return closeReasons.has(signal?.reason);
+  return leaseByCloseReason.has(signal?.reason);
 }
 
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
-  return closeReasons.get(signal.reason);
+  return leaseByCloseReason.get(signal.reason);
 }
 
 /**
@@ -65,7 +65,7 @@ export class LeaseState {
   readonly #clock: Clock;
   readonly #emit: Emit;
   readonly #origin: LeaseOrigin;
-  readonly #since: Instant;
+  readonly #heldSince: Instant;
   readonly #timer: LeaseTimer;
   readonly #endListeners: (() => void)[] = [];
   readonly #stopListeners: (() => void)[] = [];
@@ -74,14 +74,14 @@ export class LeaseState {
   #terms: LeaseInfo;
   #deadline: Deadline;
   #isConfirmed: boolean;
-  #end: LossReason | "released" | undefined;
+  #endReason: LossReason | "released" | undefined;
   #latestOperation: Promise<unknown> = Promise.resolve();
 
   constructor(clock: Clock, emit: Emit, terms: LeaseInfo, deadline: Deadline, origin: LeaseOrigin) {
     this.#clock = clock;
     this.#emit = emit;
     this.#origin = origin;
-    this.#since = instant(clock);
+    this.#heldSince = instant(clock);
     this.#terms = terms;
     this.#deadline = deadline;
     this.#isConfirmed = origin === "granted";
@@ -129,12 +129,12 @@ export class LeaseState {
 
   get hasEnded(): boolean {
     this.expireIfDue();
-    return this.#end !== undefined;
+    return this.#endReason !== undefined;
   }
 
   get loss(): LossReason | undefined {
     this.expireIfDue();
-    return this.#end === "released" ? undefined : this.#end;
+    return this.#endReason === "released" ? undefined : this.#endReason;
   }
 
   /** Why the holder must stop: the lease is lost, or its client is about to give it up. */
@@ -144,13 +144,13 @@ export class LeaseState {
 
   /** Whether `close()` aborted the signal. If so, the callback may have stopped partway, so its result is discarded. */
   get isGivenUp(): boolean {
-    return this.#stopCause === CLOSED;
+    return this.#stopCause === CLOSED_CAUSE;
   }
 
   lostError(reason: LossReason): LockLostError {
     const cause = reason === "taken" ? this.#stopCause : undefined;
     const error = new LockLostError(this.name, this.fence, reason, cause);
-    if (this.isGivenUp) closeReasons.set(error, this);
+    if (this.isGivenUp) leaseByCloseReason.set(error, this);
     return error;
   }
 
@@ -164,7 +164,7 @@ export class LeaseState {
   }
 
   heldMs(): number {
-    return elapsedMs(this.#clock, this.#since);
+    return elapsedMs(this.#clock, this.#heldSince);
   }
 
   allowedTtlMs(ttlMs: number): number {
@@ -184,7 +184,7 @@ export class LeaseState {
     // If the process was suspended, the deadline may have passed before any timer fired. The lease then stays lost,
     // whatever the store reports.
     if (this.#isConfirmed) this.expireIfDue();
-    if (this.#end) return;
+    if (this.#endReason) return;
     if (remainingMs === 0) {
       if (!this.isReleasing) this.lose(this.leftMs() > 0 ? "taken" : "expired");
       return;
@@ -198,7 +198,7 @@ export class LeaseState {
    * the whole time. The lease stays active unless its holder has already been told that it ended.
    */
   recordRenewal(sentAt: Instant, remainingMs: number): void {
-    if (this.#end) return;
+    if (this.#endReason) return;
     const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
     if (!this.#isConfirmed || msUntil(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
     this.#isConfirmed = true;
@@ -211,13 +211,13 @@ export class LeaseState {
 
   /** Called before each access, since timers fire late after a process was frozen. */
   expireIfDue(): void {
-    if (this.#end || this.leftMs() > 0) return;
+    if (this.#endReason || this.leftMs() > 0) return;
     this.lose(this.maxHold?.isReached ? "max-hold" : "expired");
   }
 
   lose(reason: LossReason): void {
-    if (this.#end) return;
-    this.#end = reason;
+    if (this.#endReason) return;
+    this.#endReason = reason;
     this.#emit?.({ type: "lost", name: this.name, fence: this.fence, reason, heldMs: this.heldMs() });
     this.#notifyEnd();
   }
@@ -225,8 +225,8 @@ export class LeaseState {
   /** Aborts the signal before `close()` releases the lease. The lease is still held and renewed. */
   askToStop(): void {
     if (this.hasEnded) return;
-    this.#stopCause ??= CLOSED;
-    callOnce(this.#stopListeners);
+    this.#stopCause ??= CLOSED_CAUSE;
+    flushListeners(this.#stopListeners);
   }
 
   abortFollowers(): void {
@@ -242,19 +242,19 @@ export class LeaseState {
 
   /** Marks the lease as lost because its own client is giving it up. The client must then release it in the store. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
-    this.#stopCause ??= isClosing ? CLOSED : REVOKED;
+    this.#stopCause ??= isClosing ? CLOSED_CAUSE : REVOKED_CAUSE;
     this.lose("taken");
   }
 
   /** Ends the lease without reporting a loss, because it was released or superseded. */
   finish(): void {
-    if (this.#end) return;
-    this.#end = "released";
+    if (this.#endReason) return;
+    this.#endReason = "released";
     this.#notifyEnd();
   }
 
   onEnd(listener: () => void): void {
-    if (this.#end) listener();
+    if (this.#endReason) listener();
     else this.#endListeners.push(listener);
   }
 
@@ -271,17 +271,18 @@ export class LeaseState {
   checkHeld(): void {
     const { loss } = this;
     if (loss) throw this.lostError(loss);
-    if (this.#end) throw invalid(`the lease on ${JSON.stringify(this.name)} was released; acquire again.`);
+    if (this.#endReason)
+      throw invalid(`the lease on ${JSON.stringify(this.name)} was released; acquire again.`);
   }
 
   #notifyEnd(): void {
     this.#timer.clear();
     this.abortFollowers();
-    callOnce(this.#endListeners);
-    callOnce(this.#stopListeners);
+    flushListeners(this.#endListeners);
+    flushListeners(this.#stopListeners);
   }
 }
 
-function callOnce(listeners: (() => void)[]): void {
+function flushListeners(listeners: (() => void)[]): void {
   for (const listener of listeners.splice(0)) listener();
 }

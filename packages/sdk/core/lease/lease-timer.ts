@@ -23,7 +23,7 @@ export class LeaseTimer {
   #handle: unknown;
   /** When the timer will fire, on the monotonic clock. */
   #firesAt = Number.POSITIVE_INFINITY;
-  #keptAlive = 0;
+  #keepAliveCount = 0;
 
   constructor(clock: Clock, owner: TimerOwner) {
     this.#clock = clock;
@@ -31,12 +31,16 @@ export class LeaseTimer {
   }
 
   set(): void {
-    const ms = Math.max(Math.min(this.#owner.dueInMs(), MAX_DELAY_MS), 0);
-    const firesAt = this.#clock.now() + ms;
+    const delayMs = Math.max(Math.min(this.#owner.dueInMs(), MAX_DELAY_MS), 0);
+    const firesAt = this.#clock.now() + delayMs;
     if (firesAt >= this.#firesAt) return;
     this.#clock.clearTimeout(this.#handle);
     this.#firesAt = firesAt;
-    this.#handle = (this.#keptAlive > 0 ? foregroundTimer : backgroundTimer)(this.#clock, this.#fire, ms);
+    this.#handle = (this.#keepAliveCount > 0 ? foregroundTimer : backgroundTimer)(
+      this.#clock,
+      this.#fire,
+      delayMs,
+    );
   }
 
   /** Stops the timer permanently and releases its context. */
@@ -48,16 +52,16 @@ export class LeaseTimer {
 
   /** Keeps a Node process alive until the returned function is called, or the timer is cleared. */
   keepAlive(): () => void {
-    const change = (by: 1 | -1) => {
-      this.#keptAlive += by;
+    const adjustKeepAlive = (delta: 1 | -1) => {
+      this.#keepAliveCount += delta;
       const timer = this.#handle as { ref?(): void; unref?(): void } | undefined;
-      if (this.#keptAlive > 0) timer?.ref?.();
+      if (this.#keepAliveCount > 0) timer?.ref?.();
       else timer?.unref?.();
     };
-    change(1);
+    adjustKeepAlive(1);
     let hasEnded = false;
     return () => {
-      if (!hasEnded) change(-1);
+      if (!hasEnded) adjustKeepAlive(-1);
       hasEnded = true;
     };
   }

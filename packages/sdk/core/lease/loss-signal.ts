@@ -7,7 +7,7 @@ import type { LeaseState } from "./lease-state.ts";
  * reads of the signal isn't enough, because some APIs, such as browser `fetch`, react to an abort without reading the
  * signal's properties.
  */
-const REACTION_MS = 50;
+const NOTICE_WINDOW_MS = 50;
 
 export class LossSignal {
   readonly #clock: Clock;
@@ -15,7 +15,7 @@ export class LossSignal {
   /** Created lazily, because most leases never use it. */
   #controller: AbortController | undefined;
   #abortedAt: Instant | undefined;
-  #wasSeen = false;
+  #wasLossObserved = false;
 
   constructor(clock: Clock, lease: LeaseState) {
     this.#clock = clock;
@@ -33,25 +33,25 @@ export class LossSignal {
       this.#controller = new AbortController();
       this.#abortIfLost(this.#controller);
       guardSignal(this.#controller.signal, () => {
-        if (this.#lease.stopReason) this.#wasSeen = true;
+        if (this.#lease.stopReason) this.#wasLossObserved = true;
       });
     }
     return this.#controller.signal;
   }
 
   get wasNoticed(): boolean {
-    if (this.#wasSeen) return true;
-    return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < REACTION_MS;
+    if (this.#wasLossObserved) return true;
+    return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < NOTICE_WINDOW_MS;
   }
 
   /** Call this when the holder reads the lease's state. */
   recordAccess(): void {
-    if (this.#lease.loss) this.#wasSeen = true;
+    if (this.#lease.loss) this.#wasLossObserved = true;
   }
 
   /** Call this when the holder receives the lease's outcome. */
   recordOutcome(): void {
-    this.#wasSeen = true;
+    this.#wasLossObserved = true;
   }
 
   #abortIfLost(controller: AbortController): void {

@@ -1,7 +1,7 @@
-import type { Background } from "../background.ts";
+import type { RunInBackground } from "../background.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
-import { captureContext, type InContext } from "../request-scope.ts";
+import { captureContext, type RunInContext } from "../request-scope.ts";
 import { type CleanUp, createCleanUp } from "./cleanup.ts";
 import type { ManagerCommands } from "./extend.ts";
 import type { LeaseInfo } from "./lease-info.ts";
@@ -13,7 +13,7 @@ export class LeaseManager {
   readonly clock: Clock;
   readonly emit: Emit;
   readonly commands: ManagerCommands;
-  readonly background: Background;
+  readonly background: RunInBackground;
   readonly renewer: Renewer;
   readonly cleanUp: CleanUp;
   readonly leases: Set<LeaseState> = new Set();
@@ -21,20 +21,20 @@ export class LeaseManager {
   openReleases = 0;
   onHandOver: ((info: LeaseInfo) => void) | undefined;
 
-  /** @param shared - The context for work involving multiple leases. */
+  /** @param inSharedContext - The context for work involving multiple leases. */
   constructor(
     clock: Clock,
     emit: Emit,
     commands: ManagerCommands,
-    background: Background,
-    shared: InContext = captureContext(),
+    background: RunInBackground,
+    inSharedContext: RunInContext = captureContext(),
   ) {
     this.clock = clock;
     this.emit = emit;
     this.commands = commands;
     this.background = background;
     // Use separate schedulers so that after an outage, renewals don't wait behind the cleanup of failed calls.
-    const scheduler = () => createScheduler(clock, shared, (name) => commands.slotOf(name));
+    const scheduler = () => createScheduler(clock, inSharedContext, (name) => commands.slotOf(name));
     this.renewer = new Renewer({ clock, emit, commands, background }, scheduler());
     this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler: scheduler() });
   }

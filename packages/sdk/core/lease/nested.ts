@@ -1,17 +1,17 @@
 import type { Target } from "../commands/target.ts";
-import { disposable } from "../disposable.ts";
+import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { MIN_TTL_MS } from "../limits.ts";
-import { retryFor } from "../store/retry.ts";
+import { retryOptionsFor } from "../store/retry.ts";
 import type { ReleaseOutcome } from "../types.ts";
 import { combineReplies, extendNames } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
-import { covers } from "./lease-info.ts";
+import { coversTarget } from "./lease-info.ts";
 import type { LeaseManager } from "./manager.ts";
 
 /** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
-const OUTERMOST = Symbol.for("holdfast.outermost");
+const OUTERMOST_LEASE = Symbol.for("holdfast.outermost");
 
 /**
  * Creates a nested view of a lease on the same lock, sharing its owner, fencing token, and deadline. Releasing the view
@@ -20,13 +20,13 @@ const OUTERMOST = Symbol.for("holdfast.outermost");
  * @throws LockLostError or HoldfastError `invalid-argument` if `outer` has ended or doesn't cover the target; the
  * signal's reason if aborted.
  */
-export async function nest(
+export async function createNestedLease(
   manager: LeaseManager,
   outer: Lease,
   target: Target,
   signal: AbortSignal | undefined,
 ): Promise<Lease> {
-  const lease = outermost(outer);
+  const lease = getOutermostLease(outer);
   checkCovers(lease, target);
   signal?.throwIfAborted();
   // Nested work starts immediately, so first verify that an adopted lease is still held.
@@ -34,19 +34,19 @@ export async function nest(
   if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, target.name);
   checkCovers(lease, target);
   signal?.throwIfAborted();
-  return createView(lease, target);
+  return createNestedView(lease, target);
 }
 
 /** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
-export function outermost(value: Lease): HeldLease {
-  const lease = (value as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? value;
+export function getOutermostLease(value: Lease): HeldLease {
+  const lease = (value as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? value;
   if (!isHeldLease(lease)) throw invalid('the "within" option must be a lease.');
   return lease;
 }
 
 function checkCovers(lease: HeldLease, target: Target): void {
   lease.checkHeld();
-  if (covers(lease.leaseState.terms, target)) return;
+  if (coversTarget(lease.leaseState.terms, target)) return;
   const { name, kind, weight } = target;
   const advice = kind === "readwrite" ? "; to write, upgrade() the read lease" : "";
   throw invalid(
@@ -65,7 +65,7 @@ async function checkSameLock(
   name: string,
 ): Promise<void> {
   const rows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
-  const reply = combineReplies(await extendNames(manager, rows, retryFor(state.budgetMs())));
+  const reply = combineReplies(await extendNames(manager, rows, retryOptionsFor(state.budgetMs())));
   if (reply.error !== undefined) throw reply.error;
   if (reply.remainingMs === 0)
     throw invalid(
@@ -74,9 +74,9 @@ async function checkSameLock(
     );
 }
 
-function createView(lease: HeldLease, { name, mode }: Target): Lease {
-  let released: Promise<ReleaseOutcome> | undefined;
-  const inner: Omit<Lease, typeof Symbol.asyncDispose> = {
+function createNestedView(lease: HeldLease, { name, mode }: Target): Lease {
+  let releasePromise: Promise<ReleaseOutcome> | undefined;
+  const nestedLease: Omit<Lease, typeof Symbol.asyncDispose> = {
     name,
     names: [name],
     owner: lease.owner,
@@ -95,22 +95,22 @@ function createView(lease: HeldLease, { name, mode }: Target): Lease {
     get signal() {
       return lease.signal;
     },
-    remainingMs: () => (released ? 0 : lease.remainingMs()),
+    remainingMs: () => (releasePromise ? 0 : lease.remainingMs()),
     async extend(ttlMs) {
-      if (released) throw invalid(`this nested lease on ${JSON.stringify(name)} was released.`);
+      if (releasePromise) throw invalid(`this nested lease on ${JSON.stringify(name)} was released.`);
       return lease.extend(ttlMs);
     },
     async release() {
-      released ??= Promise.resolve(outcomeSoFar(lease));
-      return released;
+      releasePromise ??= Promise.resolve(currentReleaseOutcome(lease));
+      return releasePromise;
     },
     toJSON: () => lease.toJSON(),
   };
-  Object.defineProperty(inner, OUTERMOST, { value: lease });
-  return disposable(inner, async () => void (await inner.release()));
+  Object.defineProperty(nestedLease, OUTERMOST_LEASE, { value: lease });
+  return makeDisposable(nestedLease, async () => void (await nestedLease.release()));
 }
 
-function outcomeSoFar({ leaseState: { loss } }: HeldLease): ReleaseOutcome {
+function currentReleaseOutcome({ leaseState: { loss } }: HeldLease): ReleaseOutcome {
   if (loss === undefined) return "released";
   return loss === "taken" ? "lost" : "expired";
 }

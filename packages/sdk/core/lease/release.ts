@@ -1,6 +1,6 @@
 import { elapsedMs, instant } from "../clock.ts";
-import { withLock } from "../errors.ts";
-import { FINISHED_WAIT_MS, mayBeTemporary, retryFor } from "../store/retry.ts";
+import { withLockNames } from "../errors.ts";
+import { mayBeTemporary, POST_CALLBACK_WAIT_MS, retryOptionsFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { ReleaseOutcome } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -13,7 +13,7 @@ export type SendRelease = (options: RunOptions) => Promise<boolean>;
  * Minimum time budget for a release that includes a write. The request may continue after the lease expires, because
  * the caller still needs the response to learn what was written.
  */
-const MIN_WORK_MS = 5000;
+const MIN_WRITE_BUDGET_MS = 5000;
 
 /** @throws the store's error. If the error may be transient, the release is retried in the background. */
 export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
@@ -30,12 +30,16 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
     // A lost lease may still need releasing, in two cases. A lease that expired locally lasts slightly longer on the
     // server. A multi-lock lease that had one lock taken still holds the rest.
     if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(manager, lease);
-    return report(manager, lease, loss === "taken" ? "lost" : "expired");
+    return emitReleased(manager, lease, loss === "taken" ? "lost" : "expired");
   }
   lease.finish();
   try {
-    const options = { patienceMs: FINISHED_WAIT_MS };
-    return report(manager, lease, await sendRelease(manager, lease, plainRelease(manager, lease), options));
+    const options = { patienceMs: POST_CALLBACK_WAIT_MS };
+    return emitReleased(
+      manager,
+      lease,
+      await sendRelease(manager, lease, createReleaseSender(manager, lease), options),
+    );
   } catch (error) {
     if (mayBeTemporary(error)) void releaseLater(manager, lease);
     throw error;
@@ -58,10 +62,10 @@ export async function releaseWith(
       manager,
       lease,
       send,
-      retryFor(Math.max(lease.budgetMs(), MIN_WORK_MS)),
+      retryOptionsFor(Math.max(lease.budgetMs(), MIN_WRITE_BUDGET_MS)),
     );
     lease.finish();
-    return report(manager, lease, outcome);
+    return emitReleased(manager, lease, outcome);
   } finally {
     lease.isReleasing = false;
   }
@@ -72,11 +76,11 @@ export async function releaseLater(manager: LeaseManager, lease: LeaseState): Pr
   const { claim, names, ttlMs } = lease.terms;
   const orphans = names.map((name) => ({ name, claim }));
   manager.openReleases++;
-  await manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, plainRelease(manager, lease));
+  await manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, createReleaseSender(manager, lease));
   manager.openReleases--;
 }
 
-function plainRelease({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
+function createReleaseSender({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
   const rows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
   return (options) => commands.release(rows, terms.claim, options);
 }
@@ -88,20 +92,20 @@ async function sendRelease(
   options: RunOptions,
 ): Promise<ReleaseOutcome> {
   const { clock, emit } = manager;
-  const started = instant(clock);
+  const startedAt = instant(clock);
   manager.openReleases++;
   try {
     if (await send(options)) return "released";
     return lease.leftMs() > 0 ? "lost" : "expired";
   } catch (error) {
-    emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, started) });
-    throw withLock(error, lease.terms.names);
+    emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, startedAt) });
+    throw withLockNames(error, lease.terms.names);
   } finally {
     manager.openReleases--;
   }
 }
 
-function report({ emit }: LeaseManager, lease: LeaseState, outcome: ReleaseOutcome): ReleaseOutcome {
+function emitReleased({ emit }: LeaseManager, lease: LeaseState, outcome: ReleaseOutcome): ReleaseOutcome {
   emit?.({ type: "released", name: lease.name, fence: lease.fence, outcome, heldMs: lease.heldMs() });
   return outcome;
 }

@@ -1,10 +1,10 @@
 import { type Clock, instant, msUntil } from "../clock.ts";
-import { captureContext, type InContext } from "../request-scope.ts";
+import { captureContext, type RunInContext } from "../request-scope.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 
 /** Renew when this fraction of the lease remains, leaving that much time to survive an outage. */
-const RENEW_AT = 2 / 3;
+const RENEW_AT_FRACTION = 2 / 3;
 
 interface RenewalListener {
   onDue(): void;
@@ -15,7 +15,7 @@ interface RenewalListener {
 export class Renewal {
   readonly lease: LeaseState;
   /** The context of the call that acquired the lease. */
-  readonly inContext: InContext = captureContext();
+  readonly inContext: RunInContext = captureContext();
   readonly #clock: Clock;
   readonly #maxHold: NonNullable<LeaseState["maxHold"]>;
   readonly #timer: LeaseTimer;
@@ -27,10 +27,10 @@ export class Renewal {
     this.#maxHold = { deadline: { from: instant(clock), ms: maxHoldMs }, isReached: false };
     lease.maxHold = this.#maxHold;
     this.#timer = new LeaseTimer(clock, {
-      dueInMs: () => Math.min(this.#holdLeftMs(), this.dueInMs()),
+      dueInMs: () => Math.min(this.#msUntilMaxHold(), this.dueInMs()),
       onTimer: () => {
         if (lease.hasEnded) return;
-        if (this.#holdLeftMs() <= 0) listener.onLimit();
+        if (this.#msUntilMaxHold() <= 0) listener.onLimit();
         else if (this.dueInMs() <= 0) listener.onDue();
       },
     });
@@ -38,7 +38,7 @@ export class Renewal {
   }
 
   /** How long the lease had left as of the latest response, capped at its `ttlMs`. */
-  get spanMs(): number {
+  get leaseDurationMs(): number {
     return Math.min(this.lease.deadline.ms, this.lease.terms.ttlMs);
   }
 
@@ -46,11 +46,11 @@ export class Renewal {
     if (this.#isRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
     // Renew an adopted lease immediately, because it may be about to expire.
     if (!this.lease.isConfirmed) return 0;
-    return this.lease.leftMs() - this.spanMs * RENEW_AT;
+    return this.lease.leftMs() - this.leaseDurationMs * RENEW_AT_FRACTION;
   }
 
   /** Call after passing the renewal to the scheduler, which retries until the store responds. */
-  requested(): void {
+  markRequested(): void {
     this.#isRequested = true;
   }
 
@@ -64,7 +64,7 @@ export class Renewal {
     this.#timer.clear();
   }
 
-  #holdLeftMs(): number {
+  #msUntilMaxHold(): number {
     return msUntil(this.#clock, this.#maxHold.deadline);
   }
 }

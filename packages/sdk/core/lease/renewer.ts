@@ -1,13 +1,13 @@
-import type { Background } from "../background.ts";
+import type { RunInBackground } from "../background.ts";
 import { HoldfastError } from "../errors.ts";
 import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
-import { type Failures, MAX_BATCH_NAMES, type Task } from "./request-batcher.ts";
+import { type FailureCount, MAX_BATCH_NAMES, type Task } from "./request-batcher.ts";
 import type { Scheduler } from "./scheduler.ts";
 
 /** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */
-const EARLY_FRACTION = 1 / 4;
+const EARLY_RENEWAL_FRACTION = 1 / 4;
 const RESEND_FRACTION = 1 / 4;
 const MIN_RESEND_MS = 500;
 /**
@@ -27,15 +27,15 @@ function resendAfterMs(leftMs: number): number {
 interface RenewalTask extends Task {
   readonly renewal: Renewal;
   /** Resolves the promise that keeps a serverless function alive. */
-  readonly letExit: () => void;
+  readonly endKeepAlive: () => void;
 }
 
 export class Renewer {
-  readonly #context: ExtendContext & { readonly background: Background };
+  readonly #context: ExtendContext & { readonly background: RunInBackground };
   readonly #scheduler: Scheduler;
   readonly #tasks = new Set<RenewalTask>();
 
-  constructor(context: ExtendContext & { readonly background: Background }, scheduler: Scheduler) {
+  constructor(context: ExtendContext & { readonly background: RunInBackground }, scheduler: Scheduler) {
     this.#context = context;
     this.#scheduler = scheduler;
   }
@@ -43,22 +43,22 @@ export class Renewer {
   start(lease: LeaseState, maxHoldMs: number, onLimit: () => void): void {
     const { clock, background } = this.#context;
     const renewal = new Renewal(clock, lease, maxHoldMs, {
-      onDue: () => this.#requestDue(task),
+      onDue: () => this.#scheduleDueRenewals(task),
       onLimit() {
         lease.lose("max-hold");
         onLimit();
       },
     });
-    let letExit = () => {};
+    let endKeepAlive = () => {};
     background(
       new Promise<void>((resolve) => {
-        letExit = resolve;
+        endKeepAlive = resolve;
       }),
       { endsWithCall: true },
     );
     const task: RenewalTask = {
       renewal,
-      letExit,
+      endKeepAlive,
       names: lease.terms.names,
       inContext: renewal.inContext,
       leftMs: () => (lease.hasEnded ? 0 : lease.leftMs()),
@@ -81,17 +81,17 @@ export class Renewer {
     task.renewal.stop();
     this.#tasks.delete(task);
     this.#scheduler.delete(task);
-    task.letExit();
+    task.endKeepAlive();
   }
 
-  #requestDue(first: RenewalTask): void {
-    let names = 0;
-    for (const task of [first, ...this.#tasks]) {
+  #scheduleDueRenewals(dueTask: RenewalTask): void {
+    let nameCount = 0;
+    for (const task of [dueTask, ...this.#tasks]) {
       const { renewal } = task;
-      const earlyMs = names < MAX_BATCH_NAMES ? renewal.spanMs * EARLY_FRACTION : 0;
+      const earlyMs = nameCount < MAX_BATCH_NAMES ? renewal.leaseDurationMs * EARLY_RENEWAL_FRACTION : 0;
       if (renewal.dueInMs() > earlyMs) continue;
-      names += task.names.length;
-      renewal.requested();
+      nameCount += task.names.length;
+      renewal.markRequested();
       // Move the task to the end of the set so the others go first next time.
       this.#tasks.delete(task);
       this.#tasks.add(task);
@@ -101,17 +101,17 @@ export class Renewer {
 
   readonly #send = async (
     tasks: readonly RenewalTask[],
-    _failures: Failures,
+    _failures: FailureCount,
     isResent = false,
   ): Promise<readonly unknown[]> => {
     const extensions = tasks.map(({ renewal: { lease } }) => ({
       lease,
       ttlMs: lease.allowedTtlMs(lease.terms.ttlMs),
     }));
-    const longestMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
+    const maxBudgetMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
     const replies = await sendExtensions(this.#context, extensions, {
       background: true,
-      budgetMs: isResent ? Math.min(longestMs, RESENT_BUDGET_MS) : longestMs,
+      budgetMs: isResent ? Math.min(maxBudgetMs, RESENT_BUDGET_MS) : maxBudgetMs,
       // Leave retries to the scheduler, which knows what's most urgent.
       retryWhile: () => false,
     });

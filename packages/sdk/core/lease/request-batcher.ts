@@ -1,12 +1,12 @@
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { hasCode } from "../errors.ts";
-import type { InContext } from "../request-scope.ts";
-import { backOffMs } from "../store/retry.ts";
+import type { RunInContext } from "../request-scope.ts";
+import { backoffMs } from "../store/retry.ts";
 
 /** A background request that renews a lease or cleans up after a failed call. */
 export interface Task {
   readonly names: readonly string[];
-  readonly inContext: InContext;
+  readonly inContext: RunInContext;
   /** Milliseconds until the task expires. */
   leftMs(): number;
   /** Called when `leftMs` runs out. */
@@ -15,7 +15,7 @@ export interface Task {
    * Urgent tasks resume at full speed after an outage. Others ramp up slowly to avoid overloading a recovering store.
    */
   readonly isUrgent: boolean;
-  /** How long the lane waits for a response before sending another request. */
+  /** How long the batcher waits for a response before sending another request. */
   resendAfterMs(): number;
   /**
    * Sends one request for a batch of tasks with the same `send`. Never rejects. Returns an error for each task that
@@ -25,19 +25,19 @@ export interface Task {
    */
   readonly send: (
     tasks: readonly never[],
-    failures: Failures,
+    failures: FailureCount,
     isResent?: boolean,
   ) => Promise<readonly unknown[]>;
 }
 
 /**
- * The highest consecutive-failure count, whether it belongs to the lane or to one of the batch's tasks. This is
+ * The highest consecutive-failure count, whether it belongs to the batcher or to one of the batch's tasks. This is
  * normally a number, but a custom scheduler may pass the object form that an earlier version used.
  */
-export type Failures = number | { readonly failures: number; readonly isResent: boolean };
+export type FailureCount = number | { readonly failures: number; readonly isResent: boolean };
 
 /** Per-task state. Times use the monotonic clock. */
-interface Entry {
+interface TaskEntry {
   readonly task: Task;
   /** Consecutive failures. */
   failures: number;
@@ -46,8 +46,8 @@ interface Entry {
   isSent: boolean;
 }
 
-interface Request {
-  readonly entries: readonly Entry[];
+interface BatchRequest {
+  readonly entries: readonly TaskEntry[];
   readonly sentAt: number;
 }
 
@@ -55,27 +55,27 @@ export const MAX_BATCH_NAMES = 100;
 /** After a failure, batches shrink to this fraction, in case the batch's size or one of its locks was the cause. */
 const SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
-const MAX_REQUESTS = 8;
+const MAX_CONCURRENT_REQUESTS = 8;
 
 /**
  * Sends one slot's background tasks in bounded batches, most urgent first. Each task is retried with backoff until it
- * expires, following the rules in `store/retry.ts`. While the store is unresponsive, the lane sends one request at a
+ * expires, following the rules in `store/retry.ts`. While the store is unresponsive, the batcher sends one request at a
  * time, regardless of the number of tasks.
  *
- * When a request is overdue, the lane resends its tasks in a new request without canceling the original. The original
+ * When a request is overdue, the batcher resends its tasks in a new request without canceling the original. The original
  * may be lost or just slow, and there's no way to tell until one of the two requests gets a response.
  */
-export class Lane {
+export class RequestBatcher {
   readonly #clock: Clock;
-  readonly #shared: InContext;
+  readonly #inSharedContext: RunInContext;
   readonly #onEmpty: () => void;
-  readonly #entries = new Map<Task, Entry>();
+  readonly #entries = new Map<Task, TaskEntry>();
   /** In-flight requests that aren't overdue. */
-  readonly #requests = new Set<Request>();
+  readonly #requests = new Set<BatchRequest>();
   #overdueRequests = 0;
   #failures = 0;
   /** Concurrency limit for non-urgent tasks. Drops to one after a failure and grows by one per success. */
-  #window = MAX_REQUESTS;
+  #concurrencyLimit = MAX_CONCURRENT_REQUESTS;
   /** Batch size limit, adjusted to what the store accepts. */
   #maxNames = MAX_BATCH_NAMES;
   /**
@@ -86,9 +86,9 @@ export class Lane {
   #timer: unknown;
   #isScheduled = false;
 
-  constructor(clock: Clock, shared: InContext, onEmpty: () => void) {
+  constructor(clock: Clock, inSharedContext: RunInContext, onEmpty: () => void) {
     this.#clock = clock;
-    this.#shared = shared;
+    this.#inSharedContext = inSharedContext;
     this.#onEmpty = onEmpty;
   }
 
@@ -111,7 +111,7 @@ export class Lane {
   readonly #schedule = (): void => {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#shared(() => {
+    this.#inSharedContext(() => {
       this.#isScheduled = false;
       this.#clock.clearTimeout(this.#timer);
       this.#run();
@@ -133,7 +133,7 @@ export class Lane {
       if (now >= request.sentAt + resendAfterMs) this.#markOverdue(request);
 
     const resumesAt = this.#pausedSince + retryDelayMs(this.#failures, resendAfterMs);
-    while (now >= resumesAt && this.#hasRoom()) {
+    while (now >= resumesAt && this.#hasCapacity()) {
       const entries = this.#nextBatch(now);
       if (entries.length === 0) break;
       void this.#send({ entries, sentAt: now });
@@ -145,41 +145,41 @@ export class Lane {
     );
   }
 
-  #hasRoom(): boolean {
+  #hasCapacity(): boolean {
     if (this.#failures > 0) return this.#requests.size === 0;
     const isUrgent = [...this.#entries.keys()].some((task) => task.isUrgent);
-    return this.#requests.size < (isUrgent ? MAX_REQUESTS : this.#window);
+    return this.#requests.size < (isUrgent ? MAX_CONCURRENT_REQUESTS : this.#concurrencyLimit);
   }
 
   #nextRunAt(resumesAt: number, resendAfterMs: number): number {
-    let at = Number.POSITIVE_INFINITY;
-    for (const { sentAt } of this.#requests) at = Math.min(at, sentAt + resendAfterMs);
-    if (!this.#hasRoom()) return at;
+    let nextAt = Number.POSITIVE_INFINITY;
+    for (const { sentAt } of this.#requests) nextAt = Math.min(nextAt, sentAt + resendAfterMs);
+    if (!this.#hasCapacity()) return nextAt;
     for (const { isSent, retryAt } of this.#entries.values())
-      if (!isSent) at = Math.min(at, Math.max(retryAt, resumesAt));
-    return at;
+      if (!isSent) nextAt = Math.min(nextAt, Math.max(retryAt, resumesAt));
+    return nextAt;
   }
 
-  #nextBatch(now: number): Entry[] {
-    const ready = [...this.#entries.values()]
+  #nextBatch(now: number): TaskEntry[] {
+    const readyEntries = [...this.#entries.values()]
       .filter(({ isSent, retryAt }) => !isSent && retryAt <= now)
       .map((entry) => ({ entry, leftMs: entry.task.leftMs() }))
       // Previously failed tasks go last so they don't block the rest.
       .sort((a, b) => a.entry.failures - b.entry.failures || a.leftMs - b.leftMs)
       .map(({ entry }) => entry);
     const maxNames = Math.min(this.#maxNames, MAX_BATCH_NAMES * SHRINK_FACTOR ** this.#failures);
-    const batch: Entry[] = [];
-    let names = 0;
-    for (const entry of ready) {
-      if (entry.task.send !== ready[0]?.task.send) continue;
-      names += entry.task.names.length;
-      if (batch.length > 0 && names > maxNames) break;
+    const batch: TaskEntry[] = [];
+    let nameCount = 0;
+    for (const entry of readyEntries) {
+      if (entry.task.send !== readyEntries[0]?.task.send) continue;
+      nameCount += entry.task.names.length;
+      if (batch.length > 0 && nameCount > maxNames) break;
       batch.push(entry);
     }
     return batch;
   }
 
-  async #send(request: Request): Promise<void> {
+  async #send(request: BatchRequest): Promise<void> {
     const tasks = request.entries.map(({ task }) => task);
     const [first] = tasks as [Task];
     const failures = Math.max(this.#failures, ...request.entries.map((entry) => entry.failures));
@@ -204,26 +204,26 @@ export class Lane {
     this.#schedule();
   }
 
-  #markOverdue(request: Request): void {
+  #markOverdue(request: BatchRequest): void {
     this.#requests.delete(request);
     this.#overdueRequests++;
     this.#failures++;
     for (const entry of request.entries) this.#requeue(entry);
   }
 
-  #requeue(entry: Entry): void {
-    this.#window = 1;
+  #requeue(entry: TaskEntry): void {
+    this.#concurrencyLimit = 1;
     entry.isSent = false;
     entry.failures++;
   }
 
   #recordSuccess(): void {
     this.#failures = 0;
-    this.#window = Math.min(this.#window + 1, MAX_REQUESTS);
+    this.#concurrencyLimit = Math.min(this.#concurrencyLimit + 1, MAX_CONCURRENT_REQUESTS);
     this.#maxNames = Math.min(this.#maxNames * 2, MAX_BATCH_NAMES);
   }
 
-  #recordFailure({ entries, sentAt }: Request, errors: readonly unknown[]): void {
+  #recordFailure({ entries, sentAt }: BatchRequest, errors: readonly unknown[]): void {
     // Measure backoff from the send time, so a request that timed out isn't followed by another delay.
     this.#pausedSince = sentAt;
     if (errors.every(isOutage)) {
@@ -233,11 +233,11 @@ export class Lane {
     // This isn't an outage, so other requests may succeed. The store may have rejected one task or the batch's size, so
     // send smaller batches to isolate the cause.
     this.#failures = 1;
-    const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
-    this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_FACTOR));
-    const [only] = entries;
-    if (only && entries.length === 1)
-      only.retryAt = sentAt + retryDelayMs(only.failures, only.task.resendAfterMs());
+    const nameCount = entries.reduce((sum, { task }) => sum + task.names.length, 0);
+    this.#maxNames = Math.min(this.#maxNames, Math.ceil(nameCount * SHRINK_FACTOR));
+    const [onlyEntry] = entries;
+    if (onlyEntry && entries.length === 1)
+      onlyEntry.retryAt = sentAt + retryDelayMs(onlyEntry.failures, onlyEntry.task.resendAfterMs());
   }
 }
 
@@ -249,5 +249,5 @@ function isOutage(error: unknown): boolean {
 
 /** The delay is capped at `resendAfterMs`, because a task can't wait longer between requests. */
 function retryDelayMs(failures: number, resendAfterMs: number): number {
-  return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
+  return failures === 0 ? 0 : Math.min(backoffMs(failures + 1), resendAfterMs);
 }

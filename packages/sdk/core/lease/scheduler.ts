@@ -1,7 +1,7 @@
 import type { Clock } from "../clock.ts";
 import type { SlotOf } from "../commands/slots.ts";
-import type { InContext } from "../request-scope.ts";
-import { Lane, type Task } from "./request-batcher.ts";
+import type { RunInContext } from "../request-scope.ts";
+import { RequestBatcher, type Task } from "./request-batcher.ts";
 
 export interface Scheduler {
   add(task: Task): void;
@@ -11,32 +11,41 @@ export interface Scheduler {
 }
 
 /**
- * Sends a client's renewals or cleanups. Each cluster slot gets its own `Lane`, because slots may be on different
+ * Sends a client's renewals or cleanups. Each cluster slot gets its own `RequestBatcher`, because slots may be on different
  * servers and an unresponsive server must not delay the others.
  *
- * A request for a single task runs in that task's async context. Everything else runs in the `shared` context.
+ * A request for a single task runs in that task's async context. Everything else runs in the `inSharedContext` context.
  */
-export function createScheduler(clock: Clock, shared: InContext, slotOf: SlotOf = () => 0): Scheduler {
-  const lanes = new Map<string, Lane>();
-  const laneOfTask = new WeakMap<Task, Lane>();
+export function createScheduler(
+  clock: Clock,
+  inSharedContext: RunInContext,
+  slotOf: SlotOf = () => 0,
+): Scheduler {
+  const batchers = new Map<string, RequestBatcher>();
+  const batcherByTask = new WeakMap<Task, RequestBatcher>();
 
-  function findLane({ names }: Task): Lane {
+  function getBatcher({ names }: Task): RequestBatcher {
     const slots = [...new Set(names.map(slotOf))].join();
-    const lane =
-      lanes.get(slots) ?? new Lane(clock, shared, () => lanes.get(slots) === lane && lanes.delete(slots));
-    lanes.set(slots, lane);
-    return lane;
+    const batcher =
+      batchers.get(slots) ??
+      new RequestBatcher(
+        clock,
+        inSharedContext,
+        () => batchers.get(slots) === batcher && batchers.delete(slots),
+      );
+    batchers.set(slots, batcher);
+    return batcher;
   }
 
   return {
     add(task) {
-      const lane = findLane(task);
-      laneOfTask.set(task, lane);
-      lane.add(task);
+      const batcher = getBatcher(task);
+      batcherByTask.set(task, batcher);
+      batcher.add(task);
     },
-    delete: (task) => laneOfTask.get(task)?.delete(task),
+    delete: (task) => batcherByTask.get(task)?.delete(task),
     answered() {
-      for (const lane of lanes.values()) lane.resume();
+      for (const batcher of batchers.values()) batcher.resume();
     },
   };
 }

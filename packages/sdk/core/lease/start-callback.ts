@@ -7,43 +7,43 @@ import { typicalDelayMs } from "./lease-info.ts";
 // the other leases use up part of their TTL before their callbacks start.
 
 /** A period when a callback blocked the thread before its first `await`. */
-interface Block {
+interface BlockedPeriod {
   readonly began: Instant;
   readonly ms: number;
 }
 
 /** Recent blocks, shared by all clients with the same clock. */
-const blocksByClock = new WeakMap<Clock, Block[]>();
-const MIN_BLOCK_MS = 5;
-const MAX_BLOCKS = 1000;
+const blockedPeriodsByClock = new WeakMap<Clock, BlockedPeriod[]>();
+const MIN_BLOCKED_MS = 5;
+const MAX_BLOCKED_PERIODS = 1000;
 
 /**
- * Calls `work`. If other callbacks blocked the thread for much of the lease's TTL, extends the lease first. This
- * function isn't async, because nothing may run between that check and `work`. The caller must release the lease
+ * Calls `fn`. If other callbacks blocked the thread for much of the lease's TTL, extends the lease first. This
+ * function isn't async, because nothing may run between that check and `fn`. The caller must release the lease
  * afterward, because `close()` waits for the release.
  *
- * @throws LockLostError if the lease has ended, or the error from extending it. In either case, `work` hasn't started.
+ * @throws LockLostError if the lease has ended, or the error from extending it. In either case, `fn` hasn't started.
  */
-export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Promise<T> {
+export function startCallback<T>(lease: Lease, fn: () => T | Promise<T>): T | Promise<T> {
   // Skip the checks for a nested lease, which ends with the outer one.
-  if (!isHeldLease(lease)) return work();
+  if (!isHeldLease(lease)) return fn();
   lease.leaseState.checkHeld();
-  if (wasStalled(lease)) return lease.extend().then(() => beginWork(lease, work));
+  if (wasStalled(lease)) return lease.extend().then(() => startCallback(lease, fn));
   lease.leaseState.openWork++;
   const { clock } = lease.keeper;
   const began = instant(clock);
   try {
-    return work();
+    return fn();
   } finally {
-    recordBlock(clock, { began, ms: elapsedMs(clock, began) });
+    recordBlockedPeriod(clock, { began, ms: elapsedMs(clock, began) });
   }
 }
 
-export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
-  if (!isHeldLease(lease)) return work();
+export async function startStoredCallback<T>(lease: Lease, fn: () => Promise<T>): Promise<T> {
+  if (!isHeldLease(lease)) return fn();
   lease.leaseState.storesResult = true;
   try {
-    return await beginWork(lease, work);
+    return await startCallback(lease, fn);
   } finally {
     lease.leaseState.storesResult = false;
   }
@@ -59,12 +59,15 @@ function wasStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolea
   return excessMs > 0 && excessMs <= blockedMsSince(clock, state.deadline.from);
 }
 
-function recordBlock(clock: Clock, block: Block): void {
-  if (block.ms < MIN_BLOCK_MS) return;
-  blocksByClock.set(clock, [...(blocksByClock.get(clock) ?? []), block].slice(-MAX_BLOCKS));
+function recordBlockedPeriod(clock: Clock, period: BlockedPeriod): void {
+  if (period.ms < MIN_BLOCKED_MS) return;
+  blockedPeriodsByClock.set(
+    clock,
+    [...(blockedPeriodsByClock.get(clock) ?? []), period].slice(-MAX_BLOCKED_PERIODS),
+  );
 }
 
 function blockedMsSince(clock: Clock, since: Instant): number {
-  const later = blocksByClock.get(clock)?.filter(({ began }) => began.now >= since.now) ?? [];
-  return later.reduce((sum, { ms }) => sum + ms, 0);
+  const laterPeriods = blockedPeriodsByClock.get(clock)?.filter(({ began }) => began.now >= since.now) ?? [];
+  return laterPeriods.reduce((sum, { ms }) => sum + ms, 0);
 }

@@ -21,7 +21,7 @@ export interface LeaseFixture {
 
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
-export async function timesOut(_: unknown, ...rest: unknown[]): Promise<never> {
+export async function rejectAfterBudget(_: unknown, ...rest: unknown[]): Promise<never> {
   const { budgetMs = 0 } = rest.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));
   throw new HoldfastError("unavailable", "no answer");

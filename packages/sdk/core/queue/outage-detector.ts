@@ -6,7 +6,7 @@ type Context = Pick<WaitContext, "clock" | "health">;
 /** How much later than usual a response can be, so that a store that suddenly slows down doesn't count as down. */
 const GRACE_MS = 1500;
 /** How long a call relies on another call's finding that the store is down. */
-const SHARED_MS = 1000;
+const SHARED_OUTAGE_TTL_MS = 1000;
 
 /** A wait ended during an outage. It isn't an `OutageError`, which would let a caller fail open on a busy lock. */
 export class WaitOutageError extends HoldfastError {
@@ -26,10 +26,10 @@ export class OutageDetector {
   cause: unknown;
   readonly #context: Context;
   /** How long a response should take at most: two round trips. */
-  #dueMs = 0;
+  #expectedReplyMs = 0;
   #repliedAt = 0;
   /** When each try since the last reply was sent. */
-  #unanswered: number[] = [];
+  #pendingSendTimes: number[] = [];
 
   constructor(context: Context) {
     this.#context = context;
@@ -38,14 +38,14 @@ export class OutageDetector {
   /** Call before every try, including retries. */
   onSend(): void {
     const now = this.#context.clock.now();
-    this.#unanswered.push(now);
-    this.#shareIfDown(now);
+    this.#pendingSendTimes.push(now);
+    this.#detectAndShareOutage(now);
   }
 
   onReply(): void {
     this.#repliedAt = this.#context.clock.now();
-    this.#dueMs = 2 * (this.#repliedAt - (this.#unanswered.at(-1) ?? this.#repliedAt));
-    this.#unanswered = [];
+    this.#expectedReplyMs = 2 * (this.#repliedAt - (this.#pendingSendTimes.at(-1) ?? this.#repliedAt));
+    this.#pendingSendTimes = [];
     this.cause = this.#context.health.downAt = undefined;
   }
 
@@ -54,17 +54,19 @@ export class OutageDetector {
     const { clock, health } = this.#context;
     const now = clock.now();
     // A recent reply outweighs other calls' failures, which may come from another shard.
-    const isSilent = now - this.#repliedAt > GRACE_MS + this.#dueMs;
-    const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_MS;
-    if (!this.#shareIfDown(now) && !(isSilent && isDownForOthers)) return undefined;
+    const hasNoRecentReply = now - this.#repliedAt > GRACE_MS + this.#expectedReplyMs;
+    const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_OUTAGE_TTL_MS;
+    if (!this.#detectAndShareOutage(now) && !(hasNoRecentReply && isDownForOthers)) return undefined;
     const message = "the lock store was unavailable when the wait ended; retry later.";
     return new WaitOutageError("unavailable", message, { cause: this.cause });
   }
 
-  #shareIfDown(now: number): boolean {
-    const [first = now, second = now] = this.#unanswered;
-    const latest = this.#unanswered.at(-1) ?? now;
-    const isDown = latest - first > GRACE_MS + this.#dueMs && now - second > this.#dueMs;
+  #detectAndShareOutage(now: number): boolean {
+    const [firstSentAt = now, secondSentAt = now] = this.#pendingSendTimes;
+    const lastSentAt = this.#pendingSendTimes.at(-1) ?? now;
+    const isDown =
+      lastSentAt - firstSentAt > GRACE_MS + this.#expectedReplyMs &&
+      now - secondSentAt > this.#expectedReplyMs;
     if (isDown) this.#context.health.downAt = now;
     return isDown;
   }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Clock, systemClock } from "../clock.ts";
-import { afterFailedPoll, catchUpDelayMs, notifiedSchedule, pollingSchedule } from "./poll-schedule.ts";
+import { catchUpDelayMs, notifiedSchedule, pollingSchedule, stateAfterFailedPoll } from "./poll-schedule.ts";
 
 const whole = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 5000 }), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
 /** Any state a server may report, including nonsense such as a waiter at position 0. */
@@ -38,7 +38,7 @@ test("with notifications, every waiter polls within one TTL plus half of claimMs
 });
 
 test("after a failed poll, a waiter polls again within 30 s, before the server deletes the queue", () => {
-  const state = afterFailedPoll({ position: 500, freeInMs: 3_600_000 });
+  const state = stateAfterFailedPoll({ position: 500, freeInMs: 3_600_000 });
   expect(notifiedSchedule(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 

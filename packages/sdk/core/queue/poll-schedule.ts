@@ -5,10 +5,10 @@ import { type Clock, randomFraction } from "../clock.ts";
  * position up to 30 s (sixth in line), then keeps growing by 1 s per position because every poll is billed.
  * It's capped at 100 s because the server may delete a queue that's idle for two minutes.
  */
-const HEARTBEAT_MS = 5000;
-const FRONT_HEARTBEAT_MS = 30_000;
-const FRONT = FRONT_HEARTBEAT_MS / HEARTBEAT_MS;
-const FAR_HEARTBEAT_MS = 1000;
+const HEARTBEAT_PER_POSITION_MS = 5000;
+const MAX_FRONT_HEARTBEAT_MS = 30_000;
+const FRONT_POSITIONS = MAX_FRONT_HEARTBEAT_MS / HEARTBEAT_PER_POSITION_MS;
+const BACK_HEARTBEAT_STEP_MS = 1000;
 const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
 const STAGGER_FRACTION = 1 / 20;
@@ -16,15 +16,15 @@ const STAGGER_FRACTION = 1 / 20;
  * The gap between successive waiters' polls grows with queue position. A waiter at about this position is delayed twice
  * as long as it would be if the gap were fixed.
  */
-const STAGGER_DOUBLES_AT = 20;
+const STAGGER_DOUBLING_POSITION = 20;
 /**
- * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL` and `EAGER`
+ * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL_BACKOFF` and `EAGER_BACKOFF`
  * below, the delay is multiplied by `growth` each time a poll shows no progress.
  */
 const PER_POSITION_MS = 40;
-const NORMAL = { firstMs: PER_POSITION_MS, growth: 1.5 };
+const NORMAL_BACKOFF = { firstMs: PER_POSITION_MS, growth: 1.5 };
 /** A lock's first waiter polls faster because only it can acquire the lock. */
-const EAGER = { firstMs: 30, growth: 1.2 };
+const EAGER_BACKOFF = { firstMs: 30, growth: 1.2 };
 
 /**
  * If the lock is free and a waiter moved up this many positions between polls, the server is skipping dead waiters, one
@@ -54,10 +54,14 @@ export function notifiedSchedule(
 ): PollSchedule {
   return {
     next: ({ position, freeInMs }) => {
-      const ahead = Math.max(position - 1, 0);
-      const staggerMs = ahead * claimMs * STAGGER_FRACTION * (1 + ahead / STAGGER_DOUBLES_AT);
-      const lateMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
-      return Math.min(freeInMs + 1 + lateMs, heartbeatMs(position) * (0.75 + randomFraction(clock) / 4));
+      const waitersAhead = Math.max(position - 1, 0);
+      const staggerMs =
+        waitersAhead * claimMs * STAGGER_FRACTION * (1 + waitersAhead / STAGGER_DOUBLING_POSITION);
+      const jitteredStaggerMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
+      return Math.min(
+        freeInMs + 1 + jitteredStaggerMs,
+        heartbeatMs(position) * (0.75 + randomFraction(clock) / 4),
+      );
     },
   };
 }
@@ -69,8 +73,11 @@ function jitter(clock: Clock): number {
 }
 
 function heartbeatMs(position: number): number {
-  if (position <= FRONT) return HEARTBEAT_MS * Math.max(position, 1);
-  return Math.min(FRONT_HEARTBEAT_MS + FAR_HEARTBEAT_MS * (position - FRONT), MAX_HEARTBEAT_MS);
+  if (position <= FRONT_POSITIONS) return HEARTBEAT_PER_POSITION_MS * Math.max(position, 1);
+  return Math.min(
+    MAX_FRONT_HEARTBEAT_MS + BACK_HEARTBEAT_STEP_MS * (position - FRONT_POSITIONS),
+    MAX_HEARTBEAT_MS,
+  );
 }
 
 /** Minimum delay after a failed poll, even if the lock should be free by now. */
@@ -80,14 +87,14 @@ const MIN_FAILED_POLL_DELAY_MS = 200;
  * The state to assume after a failed poll. Capping the position shortens the delay, so the next poll arrives before the
  * server deletes the idle queue.
  */
-export function afterFailedPoll(state: QueueState): QueueState {
+export function stateAfterFailedPoll(state: QueueState): QueueState {
   const freeInMs = Math.max(state.freeInMs, MIN_FAILED_POLL_DELAY_MS);
-  return { ...state, position: Math.min(state.position, FRONT), freeInMs };
+  return { ...state, position: Math.min(state.position, FRONT_POSITIONS), freeInMs };
 }
 
 /** Estimates of the time to advance one queue position: a typical upper bound, then a lower bound. */
-const TYPICAL_MOVE_MS = 150;
-const FASTEST_MOVE_MS = 10;
+const TYPICAL_MS_PER_POSITION = 150;
+const MIN_MS_PER_POSITION = 10;
 
 /**
  * The delay before a catch-up poll. A waiter's stream opens `subscribeLagMs` after the waiter joins the queue, so the
@@ -100,9 +107,9 @@ const FASTEST_MOVE_MS = 10;
  * If one release can admit multiple waiters, pass position 1 for every waiter.
  */
 export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs: number): number {
-  const mayBeGranted = (position - 1) * FASTEST_MOVE_MS <= subscribeLagMs;
-  const longestMs = mayBeGranted ? claimMs / 2 : claimMs * 0.75;
-  return Math.max(Math.min((position - 1) * TYPICAL_MOVE_MS, longestMs) - subscribeLagMs, 0);
+  const mayBeGranted = (position - 1) * MIN_MS_PER_POSITION <= subscribeLagMs;
+  const maxDelayMs = mayBeGranted ? claimMs / 2 : claimMs * 0.75;
+  return Math.max(Math.min((position - 1) * TYPICAL_MS_PER_POSITION, maxDelayMs) - subscribeLagMs, 0);
 }
 
 /**
@@ -111,18 +118,19 @@ export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs
  * time. The first waiter also polls when the current lease ends, and faster if `eager` is set (for locks).
  */
 export function pollingSchedule(clock: Clock, claimMs: number, eager: boolean): PollSchedule {
-  let last = Number.POSITIVE_INFINITY;
-  let factor = 1;
+  let lastPosition = Number.POSITIVE_INFINITY;
+  let backoffFactor = 1;
   return {
     next({ position, freeInMs }) {
-      const isSkipping = freeInMs === 0 && Number.isFinite(last) && last - position >= SKIPPED_PER_BATCH;
-      const { firstMs, growth } = eager && position <= 1 ? EAGER : NORMAL;
-      factor = position < last ? 1 : factor * growth;
-      last = position;
-      if (isSkipping) return 1;
-      const basisMs = position <= 1 ? firstMs : position * PER_POSITION_MS;
-      const pauseMs = Math.min(basisMs * factor, claimMs / 2) * (0.75 + randomFraction(clock) / 2);
-      return position <= 1 ? Math.min(pauseMs, freeInMs + 1) : pauseMs;
+      const isSkippingDeadWaiters =
+        freeInMs === 0 && Number.isFinite(lastPosition) && lastPosition - position >= SKIPPED_PER_BATCH;
+      const { firstMs, growth } = eager && position <= 1 ? EAGER_BACKOFF : NORMAL_BACKOFF;
+      backoffFactor = position < lastPosition ? 1 : backoffFactor * growth;
+      lastPosition = position;
+      if (isSkippingDeadWaiters) return 1;
+      const baseDelayMs = position <= 1 ? firstMs : position * PER_POSITION_MS;
+      const delayMs = Math.min(baseDelayMs * backoffFactor, claimMs / 2) * (0.75 + randomFraction(clock) / 2);
+      return position <= 1 ? Math.min(delayMs, freeInMs + 1) : delayMs;
     },
   };
 }

@@ -18,7 +18,7 @@ export type WakeUp =
   | { readonly type: "first"; readonly freeInMs: number; readonly isBackup?: true }
   | { readonly type: "poll" };
 
-export const POLL: WakeUp = { type: "poll" };
+export const POLL_WAKE_UP: WakeUp = { type: "poll" };
 
 /**
  * Decodes `granted <nonce> <fence> <server time> <lease ms>` or `first <nonce> <free in ms> [deputy]`. Newer
@@ -38,7 +38,7 @@ export function decodeWakeUp(message: string): {
     return { nonce, wakeUp: { type, freeInMs, ...(fields[1] === "deputy" && { isBackup: true }) } };
   }
   // Unknown types come from newer versions and may be relevant, so poll.
-  return { nonce, wakeUp: POLL };
+  return { nonce, wakeUp: POLL_WAKE_UP };
 }
 
 function decodeReservation(fields: readonly string[]): Reservation | undefined {

@@ -1,14 +1,14 @@
 import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { InContext } from "../request-scope.ts";
+import type { RunInContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
 import { createInbox, type Inbox } from "./inbox.ts";
-import { decodeWakeUp, POLL } from "./wake-up-message.ts";
+import { decodeWakeUp, POLL_WAKE_UP } from "./wake-up-message.ts";
 
 /**
  * How long the stream stays open with no waiters. It must close eventually, or it would keep a Node process alive. A
  * client that holds a lock is likely to wait again, so it gets `MAX_IDLE_MS`.
  */
-const IDLE_MS = 50;
+const MIN_IDLE_MS = 50;
 const MAX_IDLE_MS = 500;
 /** Interval of the freeze-detection tick while the stream has waiters. */
 const TICK_MS = 1000;
@@ -16,34 +16,34 @@ const TICK_MS = 1000;
  * If this much time passes between ticks, the process was frozen. The stream is then closed, because platforms silently
  * drop a frozen process's connections.
  */
-const FROZEN_MS = 2500;
+const FREEZE_THRESHOLD_MS = 2500;
 /** How long to fall back to polling after a subscription fails. */
-const RETRY_MS = 30_000;
+const RESUBSCRIBE_DELAY_MS = 30_000;
 /** Streams that disconnect sooner than this reconnect with backoff. */
-const STABLE_MS = 5000;
-const MIN_PAUSE_MS = 250;
+const MIN_STABLE_UPTIME_MS = 5000;
+const MIN_RECONNECT_DELAY_MS = 250;
 
 export interface WakeUpOptions {
   readonly isHolding?: () => boolean;
   /** Async context to run the stream in, so the stream isn't tied to the first waiter's context. */
-  readonly shared?: InContext;
+  readonly shared?: RunInContext;
 }
 
 /** One event stream shared by all waiters on a channel. */
-export class WakeUps {
+export class WakeUpStream {
   readonly #clock: Clock;
   readonly #subscribe: Subscribe | undefined;
   readonly #channel: string;
   readonly #options: WakeUpOptions;
   readonly #inboxes = new Map<string, Inbox>();
   /** Aborts the stream, whether open or still connecting. */
-  #stream: AbortController | undefined;
-  #opening: Promise<void> | undefined;
+  #streamController: AbortController | undefined;
+  #connectPromise: Promise<void> | undefined;
   #isOpen = false;
   #retryAt = Number.NEGATIVE_INFINITY;
-  #pauseMs = 0;
+  #reconnectDelayMs = 0;
   #timer: unknown;
-  #tickedAt: Instant | undefined;
+  #lastTickAt: Instant | undefined;
 
   constructor(clock: Clock, subscribe: Subscribe | undefined, channel: string, options: WakeUpOptions = {}) {
     this.#clock = clock;
@@ -64,8 +64,8 @@ export class WakeUps {
   /** Opens the subscription if needed. Never rejects; check `open` afterward. */
   async ready(): Promise<void> {
     if (this.open) return;
-    this.#opening ??= this.#startConnecting();
-    await this.#opening;
+    this.#connectPromise ??= this.#startConnecting();
+    await this.#connectPromise;
   }
 
   listen(nonce: string): Inbox {
@@ -80,12 +80,12 @@ export class WakeUps {
   }
 
   #startConnecting(): Promise<void> {
-    const { shared = (work) => void work() } = this.#options;
-    const stream = new AbortController();
-    this.#stream = stream;
+    const { shared = (fn) => void fn() } = this.#options;
+    const controller = new AbortController();
+    this.#streamController = controller;
     this.#tick();
-    return new Promise<void>((resolve) => shared(() => resolve(this.#connect(stream)))).finally(() => {
-      if (this.#stream === stream) this.#opening = undefined;
+    return new Promise<void>((resolve) => shared(() => resolve(this.#connect(controller)))).finally(() => {
+      if (this.#streamController === controller) this.#connectPromise = undefined;
     });
   }
 
@@ -104,7 +104,7 @@ export class WakeUps {
       });
     } catch {
       // Closing the stream ourselves mid-connect isn't a store failure.
-      if (!signal.aborted) this.#retryAt = this.#clock.now() + RETRY_MS;
+      if (!signal.aborted) this.#retryAt = this.#clock.now() + RESUBSCRIBE_DELAY_MS;
     }
   }
 
@@ -115,9 +115,12 @@ export class WakeUps {
     if (wakeUp) this.#inboxes.get(nonce)?.put(wakeUp);
   }
 
-  #onDisconnect(lastedMs: number): void {
-    this.#pauseMs = lastedMs > STABLE_MS ? 0 : Math.min(Math.max(this.#pauseMs * 2, MIN_PAUSE_MS), RETRY_MS);
-    this.#retryAt = this.#clock.now() + this.#pauseMs;
+  #onDisconnect(uptimeMs: number): void {
+    this.#reconnectDelayMs =
+      uptimeMs > MIN_STABLE_UPTIME_MS
+        ? 0
+        : Math.min(Math.max(this.#reconnectDelayMs * 2, MIN_RECONNECT_DELAY_MS), RESUBSCRIBE_DELAY_MS);
+    this.#retryAt = this.#clock.now() + this.#reconnectDelayMs;
     this.#close();
     this.#wakeAll();
   }
@@ -126,32 +129,32 @@ export class WakeUps {
     const clock = this.#clock;
     this.#closeIfFrozen();
     clock.clearTimeout(this.#timer);
-    if (!this.#stream) return;
-    this.#tickedAt = instant(clock);
-    const maxIdleMs = this.#options.isHolding?.() ? MAX_IDLE_MS : IDLE_MS;
+    if (!this.#streamController) return;
+    this.#lastTickAt = instant(clock);
+    const maxIdleMs = this.#options.isHolding?.() ? MAX_IDLE_MS : MIN_IDLE_MS;
     if (this.#inboxes.size > 0) this.#timer = backgroundTimer(clock, () => this.#tick(), TICK_MS);
     else if (idleMs < maxIdleMs)
-      this.#timer = backgroundTimer(clock, () => this.#tick(idleMs + IDLE_MS), IDLE_MS);
+      this.#timer = backgroundTimer(clock, () => this.#tick(idleMs + MIN_IDLE_MS), MIN_IDLE_MS);
     else this.#close();
   }
 
   #closeIfFrozen(): void {
-    if (!this.#tickedAt || elapsedMs(this.#clock, this.#tickedAt) < FROZEN_MS) return;
+    if (!this.#lastTickAt || elapsedMs(this.#clock, this.#lastTickAt) < FREEZE_THRESHOLD_MS) return;
     this.#close();
     this.#wakeAll();
   }
 
   #close(): void {
-    const stream = this.#stream;
+    const controller = this.#streamController;
     this.#clock.clearTimeout(this.#timer);
-    this.#stream = undefined;
-    this.#opening = undefined;
-    this.#tickedAt = undefined;
+    this.#streamController = undefined;
+    this.#connectPromise = undefined;
+    this.#lastTickAt = undefined;
     this.#isOpen = false;
-    stream?.abort();
+    controller?.abort();
   }
 
   #wakeAll(): void {
-    for (const inbox of this.#inboxes.values()) inbox.put(POLL);
+    for (const inbox of this.#inboxes.values()) inbox.put(POLL_WAKE_UP);
   }
 }

@@ -1,8 +1,8 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { Ballot, type Voter } from "./ballot.ts";
-import { explainDefeat, type Outcome } from "./failed-vote.ts";
-import { reachedBy, sharedBy } from "./majority.ts";
+import { failedVoteOutcome, type Outcome } from "./failed-vote.ts";
+import { findRepeatedValue, nthLargest } from "./majority.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";
 import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
@@ -11,27 +11,27 @@ import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
  * Tries once to acquire locks on a majority of nodes. Voting works as in Redlock (redis.io, "Distributed Locks with
  * Redis"). docs/maintainers/quorum-tokens.md explains why fencing tokens increase.
  *
- * @param first - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
+ * @param firstNode - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
  * request and split votes are rarer.
  * @param waitFactor - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
  */
-export async function elect(
+export async function acquireMajority(
   client: QuorumClient,
   candidate: Candidate,
-  first: QuorumNode | undefined,
+  firstNode: QuorumNode | undefined,
   waitFactor: number,
   options: RunOptions,
 ): Promise<Outcome> {
   const ballot = new Ballot(client, candidate, waitFactor, options);
-  const firstVote = first && (await ballot.request(first));
+  const firstVote = firstNode && (await ballot.request(firstNode));
   if (firstVote?.vote === "no") {
     const { blocked, freeInMs, heldForMs, serverNow } = firstVote;
-    return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: first };
+    return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode };
   }
 
   let outcome: Outcome;
   try {
-    outcome = (await win(client, candidate, ballot)) ?? explainDefeat(client, ballot.votes);
+    outcome = (await tryWinMajority(client, candidate, ballot)) ?? failedVoteOutcome(client, ballot.votes);
   } catch (error) {
     if (!options.signal?.aborted) await withdrawVotes(client, candidate, ballot, options.signal);
     throw error;
@@ -43,17 +43,21 @@ export async function elect(
   return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
 }
 
-async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): Promise<Outcome | undefined> {
+async function tryWinMajority(
+  client: QuorumClient,
+  candidate: Candidate,
+  ballot: Ballot,
+): Promise<Outcome | undefined> {
   try {
     const voters = await ballot.collectVotes();
     if (!voters) return undefined;
     const fences = chooseFences(client, candidate, voters);
-    const recorders = await ballot.recordFences(fences);
-    if (!recorders) return undefined;
+    const confirmedVoters = await ballot.recordFences(fences);
+    if (!confirmedVoters) return undefined;
     // Each node has its own clock, so only durations can be compared.
-    const remaining = recorders.map(({ remainingMs }) => remainingMs);
-    const remainingMs = deductDrift(client, reachedBy(remaining, client.majority));
-    const [{ owner, serverNow }] = recorders as [Voter];
+    const remainingTimes = confirmedVoters.map(({ remainingMs }) => remainingMs);
+    const remainingMs = deductDrift(client, nthLargest(remainingTimes, client.majority));
+    const [{ owner, serverNow }] = confirmedVoters as [Voter];
     return { status: "granted", remainingMs, owner, serverNow, fences };
   } finally {
     ballot.close();
@@ -70,11 +74,11 @@ function chooseFences(
   { names, claim }: Candidate,
   voters: readonly Voter[],
 ): number[] {
-  const greatest = Math.max(...voters.flatMap(({ fences }) => fences));
-  if (voters[0]?.owner === claim.owner) return names.map(() => greatest);
+  const maxFence = Math.max(...voters.flatMap(({ fences }) => fences));
+  if (voters[0]?.owner === claim.owner) return names.map(() => maxFence);
   return names.map((_, i) => {
-    const ofName = voters.map(({ fences }) => fences[i] ?? 0);
-    return sharedBy(ofName, majority) ?? Math.max(...ofName);
+    const lockFences = voters.map(({ fences }) => fences[i] ?? 0);
+    return findRepeatedValue(lockFences, majority) ?? Math.max(...lockFences);
   });
 }
 
@@ -90,15 +94,20 @@ async function withdrawVotes(
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
   const round = createRound(client, {}, 1);
-  round.decided();
+  round.markDecided();
   const withdrawWhere = (matches: (vote: VoteResult | undefined) => boolean) =>
     client.nodes
       .filter((node) => matches(ballot.votes.get(node)))
       .map((node) => round.send(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
-  const known = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
+  const knownVoteWithdrawals = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
   // A node that returned an error may still have voted: the error may just mean its replicas didn't acknowledge.
-  const unknown = withdrawWhere((vote) => !vote || "error" in vote);
-  client.background(Promise.all([...known, ...unknown]));
-  const replies = await raceTimeout(client.clock, ballot.slowReplyMs(), Promise.all(known), signal);
-  return unknown.length > 0 || !replies?.every((reply) => "value" in reply);
+  const possibleVoteWithdrawals = withdrawWhere((vote) => !vote || "error" in vote);
+  client.background(Promise.all([...knownVoteWithdrawals, ...possibleVoteWithdrawals]));
+  const replies = await raceTimeout(
+    client.clock,
+    ballot.slowReplyMs(),
+    Promise.all(knownVoteWithdrawals),
+    signal,
+  );
+  return possibleVoteWithdrawals.length > 0 || !replies?.every((reply) => "value" in reply);
 }

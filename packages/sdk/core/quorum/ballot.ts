@@ -1,8 +1,8 @@
 import { elapsedMs, type Instant, instant } from "../clock.ts";
 import { groupBy } from "../commands/slots.ts";
 import type { RunOptions } from "../store/store.ts";
-import { checkDistinct } from "./node-errors.ts";
-import { Pending } from "./pending-requests.ts";
+import { checkDistinctNodes } from "./node-errors.ts";
+import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, type Round } from "./round.ts";
 import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } from "./vote.ts";
@@ -10,29 +10,29 @@ import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } 
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
 /**
- * After a node votes no, a try keeps waiting for slow nodes. It allows them at least `SLOW_MS`, or `SLOW_FACTOR` times
+ * After a node votes no, a try keeps waiting for slow nodes. It allows them at least `MIN_SLOW_NODE_WAIT_MS`, or `SLOW_NODE_WAIT_FACTOR` times
  * the try's elapsed time if that's longer.
  */
-const SLOW_MS = 30;
-const SLOW_FACTOR = 3;
+const MIN_SLOW_NODE_WAIT_MS = 30;
+const SLOW_NODE_WAIT_FACTOR = 3;
 /** A try that can't win waits this fraction of its elapsed time for outstanding responses. */
-const SETTLING_SHARE = 0.25;
+const LOST_VOTE_WAIT_FRACTION = 0.25;
 
 /** Tracks one try's requests to all nodes and their responses. No step waits for a node it doesn't need. */
 export class Ballot {
   readonly votes: Map<QuorumNode, VoteResult> = new Map();
   /** Whether a voter has recorded the lease's fencing tokens. */
-  readonly #recorded = new Map<QuorumNode, boolean>();
+  readonly #fencesRecorded = new Map<QuorumNode, boolean>();
   readonly #requests = new Map<QuorumNode, Promise<VoteResult>>();
   readonly #client: QuorumClient;
   readonly #candidate: Candidate;
   readonly #waitFactor: number;
   readonly #round: Round;
-  readonly #pending: Pending;
-  readonly #started: Instant;
+  readonly #pending: PendingRequests;
+  readonly #startedAt: Instant;
   /** When to give up on missing votes, in milliseconds since the start. */
-  #givesUpAtMs = Number.POSITIVE_INFINITY;
-  #hasGivenUp = false;
+  #voteDeadlineMs = Number.POSITIVE_INFINITY;
+  #hasVoteTimedOut = false;
 
   /** @param waitFactor - Multiplier for the time spent waiting for slow nodes. */
   constructor(client: QuorumClient, candidate: Candidate, waitFactor: number, options: RunOptions) {
@@ -40,13 +40,13 @@ export class Ballot {
     this.#candidate = candidate;
     this.#waitFactor = waitFactor;
     this.#round = createRound(client, options);
-    this.#pending = new Pending(client, options.signal);
-    this.#started = instant(client.clock);
+    this.#pending = new PendingRequests(client, options.signal);
+    this.#startedAt = instant(client.clock);
   }
 
   request(node: QuorumNode): Promise<VoteResult> {
-    const known = this.#requests.get(node);
-    if (known) return known;
+    const existingRequest = this.#requests.get(node);
+    if (existingRequest) return existingRequest;
     const request = requestVote(this.#client, this.#round.send, node, this.#candidate).then((vote) => {
       this.votes.set(node, vote);
       return vote;
@@ -61,7 +61,7 @@ export class Ballot {
     this.#round.signal?.throwIfAborted();
     for (const node of nodes) this.#pending.add(this.request(node));
     do {
-      const voters = this.#countVoters();
+      const voters = this.#getVoters();
       // If the voters belong to an earlier try, that try's lease already has fencing tokens. Wait for every node's
       // response to find out what they are.
       const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
@@ -77,20 +77,20 @@ export class Ballot {
   async recordFences(fences: readonly number[]): Promise<Voter[] | undefined> {
     for (const node of this.#client.nodes) this.#pending.add(this.#writeBack(node, fences));
     do {
-      const recorders = this.#countVoters().filter(({ node }) => this.#recorded.get(node));
-      if (recorders.length >= this.#client.majority) return recorders;
+      const confirmedVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node));
+      if (confirmedVoters.length >= this.#client.majority) return confirmedVoters;
     } while (await this.#waitForReply());
     return undefined;
   }
 
   /** Stops retrying failed requests. */
   close(): void {
-    this.#round.decided();
+    this.#round.markDecided();
   }
 
   /** How long to allow a slow but healthy node to respond to a follow-up request. */
   slowReplyMs(): number {
-    return SLOW_FACTOR * Math.max(this.#elapsedMs(), SLOW_MS);
+    return SLOW_NODE_WAIT_FACTOR * Math.max(this.#elapsedMs(), MIN_SLOW_NODE_WAIT_MS);
   }
 
   async #writeBack(node: QuorumNode, fences: readonly number[]): Promise<void> {
@@ -98,24 +98,29 @@ export class Ballot {
     if (vote.vote !== "yes") return;
     const differences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
     if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
-      this.#recorded.set(node, true);
+      this.#fencesRecorded.set(node, true);
     } else if (differences.some((difference) => difference > 0)) {
       // This vote arrived after the tokens were chosen and has a greater one. Other leases may have been granted in the
       // meantime, so don't count this node.
-      this.#recorded.set(node, false);
+      this.#fencesRecorded.set(node, false);
     } else {
-      const voted = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
-      this.#recorded.set(node, await raiseFences(this.#client, this.#round.send, node, voted, fences));
+      const votedCandidate = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
+      this.#fencesRecorded.set(
+        node,
+        await raiseFences(this.#client, this.#round.send, node, votedCandidate, fences),
+      );
     }
   }
 
   /** Returns this try's voters, or the majority that voted for an earlier try of the same attempt. */
-  #countVoters(): Voter[] {
+  #getVoters(): Voter[] {
     const votes = [...this.votes];
-    checkDistinct(votes.flatMap(([{ label }, vote]) => ("epoch" in vote ? [[label, vote.epoch]] : [])));
-    const yes = votes.flatMap(([node, vote]) => (vote.vote === "yes" ? [{ node, ...vote }] : []));
-    const winners = groupBy(yes, ({ owner }) => owner).find(({ length }) => length >= this.#client.majority);
-    return winners ?? yes.filter(({ owner }) => owner === this.#candidate.claim.owner);
+    checkDistinctNodes(votes.flatMap(([{ label }, vote]) => ("epoch" in vote ? [[label, vote.epoch]] : [])));
+    const yesVoters = votes.flatMap(([node, vote]) => (vote.vote === "yes" ? [{ node, ...vote }] : []));
+    const majorityVoters = groupBy(yesVoters, ({ owner }) => owner).find(
+      ({ length }) => length >= this.#client.majority,
+    );
+    return majorityVoters ?? yesVoters.filter(({ owner }) => owner === this.#candidate.claim.owner);
   }
 
   /**
@@ -124,19 +129,19 @@ export class Ballot {
    */
   async #waitForReply(): Promise<boolean> {
     if (this.#pending.count === 0) return false;
-    if (this.#hasGivenUp) return this.#canWin() && this.#pending.next();
+    if (this.#hasVoteTimedOut) return this.#canWin() && this.#pending.next();
     const voteWaitMs = this.#voteWaitMs();
     if (voteWaitMs === 0) return false;
-    this.#givesUpAtMs = Math.min(this.#givesUpAtMs, this.#elapsedMs() + voteWaitMs);
-    this.#hasGivenUp = !(await this.#pending.next(this.#givesUpAtMs - this.#elapsedMs()));
+    this.#voteDeadlineMs = Math.min(this.#voteDeadlineMs, this.#elapsedMs() + voteWaitMs);
+    this.#hasVoteTimedOut = !(await this.#pending.next(this.#voteDeadlineMs - this.#elapsedMs()));
     return true;
   }
 
   #canWin(): boolean {
     const { majority, nodes } = this.#client;
-    const usable = this.#countVoters().filter(({ node }) => this.#recorded.get(node) !== false);
-    const missing = this.#hasGivenUp ? 0 : nodes.length - this.votes.size;
-    return usable.length + missing >= majority;
+    const usableVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node) !== false);
+    const missingVotes = this.#hasVoteTimedOut ? 0 : nodes.length - this.votes.size;
+    return usableVoters.length + missingVotes >= majority;
   }
 
   #voteWaitMs(): number {
@@ -147,16 +152,23 @@ export class Ballot {
       // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
       // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
       // immediately.
-      return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
+      return isRejected || votes.includes("ended") ? this.#elapsedMs() * LOST_VOTE_WAIT_FRACTION : 0;
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
     // A node voted no, so another client probably holds the lock. Limit the wait, because the votes that this try has
     // collected block other clients.
-    const typicalMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
-    return this.#waitFactor * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...typicalMs));
+    const pendingLatencies = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
+    return (
+      this.#waitFactor *
+      Math.max(
+        SLOW_NODE_WAIT_FACTOR * this.#elapsedMs(),
+        MIN_SLOW_NODE_WAIT_MS,
+        2 * Math.max(...pendingLatencies),
+      )
+    );
   }
 
   #elapsedMs(): number {
-    return elapsedMs(this.#client.clock, this.#started);
+    return elapsedMs(this.#client.clock, this.#startedAt);
   }
 }

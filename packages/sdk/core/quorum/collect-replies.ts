@@ -1,11 +1,11 @@
 import type { RunOptions } from "../store/store.ts";
-import { reachedBy } from "./majority.ts";
+import { nthLargest } from "./majority.ts";
 import type { NodeError } from "./node-errors.ts";
-import { Pending } from "./pending-requests.ts";
+import { PendingRequests } from "./pending-requests.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";
 
-export interface Question {
+export interface QuorumRequest {
   /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */
   readonly count: number;
   /** The retry limit for a failed request. It only applies once the poll's result is known. */
@@ -13,7 +13,7 @@ export interface Question {
   send(node: QuorumNode, options: RunOptions): Promise<number[]>;
 }
 
-export interface PollResult {
+export interface QuorumResult {
   /**
    * For each lock, the greatest number that a majority of nodes met or exceeded. It's 0 if too many nodes voted no for
    * a majority to be possible, or `undefined` if too few responded.
@@ -23,27 +23,31 @@ export interface PollResult {
 }
 
 /** Returns once every lock has a result or all requests have finished. */
-export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
+export async function collectReplies(
+  quorum: Quorum,
+  request: QuorumRequest,
+  options: RunOptions,
+): Promise<QuorumResult> {
   options.signal?.throwIfAborted();
-  const round = createRound(quorum, options, question.retries);
+  const round = createRound(quorum, options, request.retries);
   const replies: number[][] = [];
   const errors: NodeError[] = [];
   const send = async (node: QuorumNode) => {
     const reply = await round.send(
       node,
-      (nodeOptions) => question.send(node, nodeOptions),
+      (nodeOptions) => request.send(node, nodeOptions),
       (numbers) => (numbers.every((number) => number > 0) ? "yes" : "no"),
     );
     if ("error" in reply) errors.push(reply.error);
     else replies.push(reply.value);
   };
-  const pending = new Pending(quorum, options.signal);
+  const pending = new PendingRequests(quorum, options.signal);
   for (const node of quorum.nodes) pending.add(send(node));
 
   try {
     for (;;) {
-      const results = Array.from({ length: question.count }, (_, i) =>
-        decide(
+      const results = Array.from({ length: request.count }, (_, i) =>
+        majorityResult(
           quorum,
           replies.map((numbers) => numbers[i] ?? 0),
         ),
@@ -52,12 +56,12 @@ export async function poll(quorum: Quorum, question: Question, options: RunOptio
       await pending.next();
     }
   } finally {
-    round.decided();
+    round.markDecided();
   }
 }
 
-function decide({ majority, nodes }: Quorum, numbers: readonly number[]): number | undefined {
-  const yes = numbers.filter((number) => number > 0);
-  if (yes.length >= majority) return reachedBy(yes, majority);
-  return numbers.length - yes.length > nodes.length - majority ? 0 : undefined;
+function majorityResult({ majority, nodes }: Quorum, numbers: readonly number[]): number | undefined {
+  const yesVotes = numbers.filter((number) => number > 0);
+  if (yesVotes.length >= majority) return nthLargest(yesVotes, majority);
+  return numbers.length - yesVotes.length > nodes.length - majority ? 0 : undefined;
 }

@@ -1,26 +1,26 @@
 import { listNames } from "../commands/list-keys.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
-import { kindMismatch, scriptCaller } from "../commands/script-caller.ts";
+import { kindMismatchError, scriptCaller } from "../commands/script-caller.ts";
 import { invalid } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import type { RunOptions, Script, Store } from "../store/store.ts";
 import { extend } from "./extend.ts";
-import { findUnreadable, inspect } from "./inspect.ts";
+import { findUnreadableError, inspect } from "./inspect.ts";
 import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
-import { toAttempt, tryToAcquire } from "./try-acquire.ts";
+import { toAttemptClaim, tryToAcquire } from "./try-acquire.ts";
 
 /** `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
   const client = createQuorumClient(quorum, namespace, emit);
-  const run = runThrough(store, namespace, emit);
+  const run = createCommandRunner(store, namespace, emit);
   const inspectAll: StoreCommands["inspectAll"] = (names, limit, options) =>
     run("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
   return {
     // Every node stores every lock, so one request can cover multiple locks.
     slotOf: () => 0,
     async acquire({ name, kind }, claim, terms, acquireMode, maxWaiters, options) {
-      if (kind !== "mutex") return refuse();
+      if (kind !== "mutex") return rejectUnsupported();
       if (acquireMode === "barge-steal")
         throw invalid(
           "a quorum cannot steal a lock, because it can't replace the holder atomically across databases.",
@@ -46,7 +46,7 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
     },
     release: (leases, claim, options) =>
       run("release", "release", toNames(leases), options, (options) =>
-        endAttempt(client, toNames(leases), toAttempt(claim), options),
+        endAttempt(client, toNames(leases), toAttemptClaim(claim), options),
       ),
     async takeBack(targets, claim, _, options) {
       await run("cancel", "release", toNames(targets), options, (options) =>
@@ -59,14 +59,14 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
       ),
     async inspect(name, limit, options) {
       const [state] = await inspectAll([name], limit, options);
-      if (!state) throw (await findUnreadable(client, name, options)) ?? kindMismatch(name, []);
+      if (!state) throw (await findUnreadableError(client, name, options)) ?? kindMismatchError(name, []);
       return state;
     },
     inspectAll,
     list: (query, options) => listNames(store, namespace, query, options),
-    convert: refuse,
-    resize: refuse,
-    latch: refuse,
+    convert: rejectUnsupported,
+    resize: rejectUnsupported,
+    latch: rejectUnsupported,
   };
 }
 
@@ -83,21 +83,21 @@ export interface QuorumScript extends Script {
  * Executes commands through a store's `run` so they're reported as events. The quorum's own `run` only calls `execute`,
  * but a wrapper (`{ ...store, run }`) may do more.
  */
-export function runThrough(store: Store, namespace: string, emit: Emit) {
+export function createCommandRunner(store: Store, namespace: string, emit: Emit) {
   const run = scriptCaller(store, namespace, emit);
   return async <T>(
     name: string,
-    during: Verb,
+    operation: Verb,
     names: readonly string[],
     options: RunOptions,
     execute: (options: RunOptions) => Promise<T>,
   ): Promise<T> => {
     const script: QuorumScript = { name, source: "", digest: "", keyLockingDigest: "", execute };
-    return (await run(script, during, names, [], options)) as T;
+    return (await run(script, operation, names, [], options)) as T;
   };
 }
 
-async function refuse(): Promise<never> {
+async function rejectUnsupported(): Promise<never> {
   throw invalid(
     "a quorum supports exclusive locks only: independent nodes cannot agree on counts and values. Use one database, " +
       "with replica acknowledgment (acks) if data loss matters.",

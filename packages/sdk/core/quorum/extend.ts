@@ -1,14 +1,14 @@
 import { type Claim, UNQUEUED } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
-import { poll } from "./collect-replies.ts";
-import { checkVersions, noMajority } from "./node-errors.ts";
+import { collectReplies } from "./collect-replies.ts";
+import { checkRecordVersions, noMajorityError } from "./node-errors.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
 import { createRound } from "./round.ts";
-import { toAttempt } from "./try-acquire.ts";
+import { toAttemptClaim } from "./try-acquire.ts";
 import { proposeFence, requestVote } from "./vote.ts";
 
-interface HeldName extends Claim {
+interface LeaseToExtend extends Claim {
   readonly name: string;
   readonly ttlMs: number;
 }
@@ -21,36 +21,39 @@ interface HeldName extends Claim {
  */
 export async function extend(
   client: QuorumClient,
-  leases: readonly HeldName[],
+  leases: readonly LeaseToExtend[],
   options: RunOptions,
 ): Promise<number[]> {
-  const holding: QuorumNode[] = [];
+  const holdingNodes: QuorumNode[] = [];
   const send = async (node: QuorumNode, nodeOptions: RunOptions) => {
     const names = leases.map(({ name }) => name);
-    const numbers = checkVersions(names, await client.commandsFor(node).extend(leases, nodeOptions));
-    numbers.forEach((ms, i) => {
-      if (ms > 0) holding[i] ??= node;
+    const remainingTimes = checkRecordVersions(
+      names,
+      await client.commandsFor(node).extend(leases, nodeOptions),
+    );
+    remainingTimes.forEach((ms, i) => {
+      if (ms > 0) holdingNodes[i] ??= node;
     });
-    if (numbers.includes(0)) client.background(restore(node, numbers));
-    return numbers;
+    if (remainingTimes.includes(0)) client.background(restoreMissingLeases(node, remainingTimes));
+    return remainingTimes;
   };
-  const polling = poll(client, { count: leases.length, retries: 0, send }, options);
+  const resultPromise = collectReplies(client, { count: leases.length, retries: 0, send }, options);
   /**
    * Restores leases that the majority has but this node lacks. The node may have responded before the majority's result
    * was known, so this waits for that result first.
    */
-  async function restore(node: QuorumNode, numbers: readonly number[]): Promise<void> {
-    const { results } = await polling;
-    const lacking = leases.map((lease, i) => {
-      const isLacking = numbers[i] === 0 && (results[i] ?? 0) > 0;
-      return isLacking ? regain(client, node, lease, holding[i]) : undefined;
+  async function restoreMissingLeases(node: QuorumNode, remainingTimes: readonly number[]): Promise<void> {
+    const { results } = await resultPromise;
+    const restorations = leases.map((lease, i) => {
+      const isMissing = remainingTimes[i] === 0 && (results[i] ?? 0) > 0;
+      return isMissing ? regainVote(client, node, lease, holdingNodes[i]) : undefined;
     });
-    await Promise.all(lacking);
+    await Promise.all(restorations);
   }
-  const { results, errors } = await polling;
-  if (results.every((ms) => ms === undefined)) throw noMajority(client, errors);
+  const { results, errors } = await resultPromise;
+  if (results.every((ms) => ms === undefined)) throw noMajorityError(client, errors);
   for (const [i, lease] of leases.entries())
-    if (results[i] === 0) client.background(endAttempt(client, [lease.name], toAttempt(lease), {}));
+    if (results[i] === 0) client.background(endAttempt(client, [lease.name], toAttemptClaim(lease), {}));
   return results.map((ms = -1) => (ms > 0 ? deductDrift(client, ms) : ms));
 }
 
@@ -59,19 +62,20 @@ export async function extend(
  * or was unreachable. Without this, a long-lived lease would lose a vote with each replaced node and eventually lose
  * its majority.
  *
- * @param holding - A node that knows the lease's fencing token and metadata.
+ * @param holdingNode - A node that knows the lease's fencing token and metadata.
  */
-async function regain(
+async function regainVote(
   client: QuorumClient,
   node: QuorumNode,
-  lease: HeldName,
-  holding: QuorumNode | undefined,
+  lease: LeaseToExtend,
+  holdingNode: QuorumNode | undefined,
 ): Promise<void> {
   const { name, ttlMs } = lease;
-  const { send, decided } = createRound(client, {});
-  decided();
+  const { send, markDecided } = createRound(client, {});
+  markDecided();
   const state =
-    holding && (await send(holding, (options) => client.commandsFor(holding).inspect(name, 1, options)));
+    holdingNode &&
+    (await send(holdingNode, (options) => client.commandsFor(holdingNode).inspect(name, 1, options)));
   const holder = state && "value" in state ? state.value.holders[0] : undefined;
   const metadata = holder?.metadata === undefined ? "" : JSON.stringify(holder.metadata);
   await requestVote(client, send, node, {

@@ -3,7 +3,7 @@ import { checkNamespace } from "../names.ts";
 import type { Store } from "../store/store.ts";
 import { checkKnown } from "../validate.ts";
 import { readMembership } from "./membership.ts";
-import { checkDistinct } from "./node-errors.ts";
+import { checkDistinctNodes } from "./node-errors.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { sendToAll } from "./round.ts";
@@ -36,12 +36,12 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
   // Nodes keep the greatest `maxTtlMs` they've seen, so pass the minimum. Clients supply the real value later.
   const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });
   const quorum = createQuorumClient(parsed, namespace, undefined);
-  const known = await sendToAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
-  if (known.errors[0]) throw known.errors[0];
-  checkDistinct(known.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
-  const minimum = Math.max(...known.values.map(({ greatest }) => greatest));
-  const admitted = await sendToAll(quorum, {}, (node, options) =>
-    readMembership(quorum, node, options, { epoch: "", minimum }),
+  const memberships = await sendToAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
+  if (memberships.errors[0]) throw memberships.errors[0];
+  checkDistinctNodes(memberships.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
+  const minFence = Math.max(...memberships.values.map(({ maxFence }) => maxFence));
+  const admissions = await sendToAll(quorum, {}, (node, options) =>
+    readMembership(quorum, node, options, { epoch: "", minFence }),
   );
-  if (admitted.errors[0]) throw admitted.errors[0];
+  if (admissions.errors[0]) throw admissions.errors[0];
 }

@@ -5,8 +5,8 @@ import { isUnreadable } from "../commands/script-caller.ts";
 import { groupBy } from "../commands/slots.ts";
 import type { RunOptions } from "../store/store.ts";
 import { readHealth } from "./health.ts";
-import { reachedBy, sharedBy } from "./majority.ts";
-import { noMajority } from "./node-errors.ts";
+import { findRepeatedValue, nthLargest } from "./majority.ts";
+import { noMajorityError } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
 import { sendToAll } from "./round.ts";
 
@@ -29,23 +29,23 @@ export async function inspect(
     ),
     readHealth(client, options),
   ]);
-  if (values.length < client.majority) throw noMajority(client, errors);
+  if (values.length < client.majority) throw noMajorityError(client, errors);
   return names.map((_, i) => {
-    const states = values.flatMap((known) => known[i] ?? []);
+    const states = values.flatMap((nodeStates) => nodeStates[i] ?? []);
     // A node has something other than a lock at this key.
     if (states.length < values.length) return undefined;
-    const nodes = health.map(({ latencyMs, ...node }, at) => {
-      const reply = replies[at];
+    const nodes = health.map(({ latencyMs, ...node }, nodeIndex) => {
+      const reply = replies[nodeIndex];
       const state = reply && "value" in reply ? reply.value[i] : undefined;
       const hash = state?.holders[0]?.hash ?? "";
       return { ...node, latencyMs: Math.round(latencyMs), hash, fence: state?.fence ?? 0 };
     });
-    return { ...merge(client, states), nodes };
+    return { ...mergeNodeStates(client, states), nodes };
   });
 }
 
 /** For a name that isn't a lock, returns a node's error describing what's stored there, if any. */
-export async function findUnreadable(
+export async function findUnreadableError(
   client: QuorumClient,
   name: string,
   options: RunOptions,
@@ -56,33 +56,33 @@ export async function findUnreadable(
   return errors.find(isUnreadable);
 }
 
-function merge(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
+function mergeNodeStates(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
   const { majority } = client;
-  const holding = findAgreeing(client, states.length, states, ({ holders }) => holders[0]?.hash);
-  const used = states.filter(({ kind }) => kind !== "unused");
-  const [shown] = (holding ?? (used.length > 0 ? used : states)) as [InspectReply];
+  const holdingStates = findMajorityGroup(client, states.length, states, ({ holders }) => holders[0]?.hash);
+  const usedStates = states.filter(({ kind }) => kind !== "unused");
+  const [baseState] = (holdingStates ?? (usedStates.length > 0 ? usedStates : states)) as [InspectReply];
   const fence = agreeOnFence(
     states.map((state) => state.fence),
     majority,
   );
-  const free = { ...shown, used: 0, fence, waiting: 0, holders: [], waiters: [] };
-  const [holder] = shown.holders;
-  if (!holding || !holder) return free;
+  const freeState = { ...baseState, used: 0, fence, waiting: 0, holders: [], waiters: [] };
+  const [holder] = baseState.holders;
+  if (!holdingStates || !holder) return freeState;
   // Each node has its own clock, so only durations can be compared.
-  const remaining = holding.map((state) => (state.holders[0]?.expiry ?? 0) - state.serverNow);
+  const remainingTimes = holdingStates.map((state) => (state.holders[0]?.expiry ?? 0) - state.serverNow);
   return {
-    ...free,
+    ...freeState,
     used: 1,
     holders: [
       {
         ...holder,
-        expiry: shown.serverNow + reachedBy(remaining, Math.min(majority, remaining.length)),
+        expiry: baseState.serverNow + nthLargest(remainingTimes, Math.min(majority, remainingTimes.length)),
         fence: agreeOnFence(
-          holding.map((state) => state.holders[0]?.fence ?? 0),
+          holdingStates.map((state) => state.holders[0]?.fence ?? 0),
           majority,
         ),
         // A node that lost its data and voted again may lack the metadata.
-        metadata: holding.map(({ holders }) => holders[0]?.metadata).find((json) => json !== undefined),
+        metadata: holdingStates.map(({ holders }) => holders[0]?.metadata).find((json) => json !== undefined),
       },
     ],
   };
@@ -94,7 +94,7 @@ function merge(client: QuorumClient, states: readonly InspectReply[]): InspectRe
  * never exceeds the lease's.
  */
 function agreeOnFence(fences: readonly number[], majority: number): number {
-  return sharedBy(fences, majority) ?? Math.min(...fences);
+  return findRepeatedValue(fences, majority) ?? Math.min(...fences);
 }
 
 /**
@@ -102,14 +102,14 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
  *
  * @param replyCount - The number of nodes that responded.
  */
-function findAgreeing<T>(
+function findMajorityGroup<T>(
   { majority, nodes }: QuorumClient,
   replyCount: number,
   states: readonly T[],
-  identify: (state: T) => string | undefined,
+  getHolderId: (state: T) => string | undefined,
 ): [T, ...T[]] | undefined {
-  const needed = Math.max(majority - (nodes.length - replyCount), 1);
-  return groupBy(states.filter(identify), identify).find((group) => group.length >= needed);
+  const minGroupSize = Math.max(majority - (nodes.length - replyCount), 1);
+  return groupBy(states.filter(getHolderId), getHolderId).find((group) => group.length >= minGroupSize);
 }
 
 /** The holder is omitted unless a majority agrees on it. */
@@ -121,11 +121,11 @@ export async function listQuorumLocks(
   const { values, errors } = await sendToAll(client, options, ({ store }, nodeOptions) =>
     listNamedLocks(store, client.namespace, names, nodeOptions),
   );
-  if (values.length < client.majority) throw noMajority(client, errors);
+  if (values.length < client.majority) throw noMajorityError(client, errors);
   return groupBy(values.flat(), ({ name }) => name).map((locks) => {
-    const holding = findAgreeing(client, values.length, locks, ({ holder }) => holder?.hash);
-    if (!holding) return { ...locks[0], used: 0, holders: 0, holder: undefined };
+    const holdingStates = findMajorityGroup(client, values.length, locks, ({ holder }) => holder?.hash);
+    if (!holdingStates) return { ...locks[0], used: 0, holders: 0, holder: undefined };
     // A node that lost its data and voted again may lack the metadata.
-    return holding.find(({ holder }) => holder?.metadata !== undefined) ?? holding[0];
+    return holdingStates.find(({ holder }) => holder?.metadata !== undefined) ?? holdingStates[0];
   });
 }

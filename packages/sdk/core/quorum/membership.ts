@@ -1,4 +1,4 @@
-import { decodeInteger, list, text } from "../commands/replies.ts";
+import { decodeInteger, decodeList, decodeString } from "../commands/replies.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { membershipScript } from "../commands/scripts.generated.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -12,19 +12,19 @@ interface Membership {
   /** Milliseconds until the node can be admitted. */
   readonly barredForMs: number;
   /** An upper bound on every fencing token the node has seen. */
-  readonly greatest: number;
+  readonly maxFence: number;
 }
 
 /** Script arguments for starting a new epoch if the node lost its membership (`membership.lua`). */
-export function epochArgs({ epochName, maxTtlMs, restarts }: Quorum): string[] {
-  return [epochName(), String(maxTtlMs), restarts];
+export function epochArgs({ nextEpochName, maxTtlMs, restarts }: Quorum): string[] {
+  return [nextEpochName(), String(maxTtlMs), restarts];
 }
 
 interface Admission {
   /** The epoch to admit. "" admits any epoch, even during the node's waiting period. */
   readonly epoch: string;
   /** The node only votes with fencing tokens above this value. */
-  readonly minimum: number;
+  readonly minFence: number;
 }
 
 /** If `admission` is given, first tries to admit the node as a voter. */
@@ -35,15 +35,15 @@ export async function readMembership(
   admission?: Admission,
 ): Promise<Membership> {
   const args = epochArgs(quorum);
-  if (admission) args.push(admission.epoch, String(admission.minimum));
+  if (admission) args.push(admission.epoch, String(admission.minFence));
   const reply = await store.run(membershipScript, [quorum.memberKey], args, options);
-  checkReadable(quorum.memberKey, list(reply));
-  const [epoch, state, forMs, greatest] = list(reply);
+  checkReadable(quorum.memberKey, decodeList(reply));
+  const [epoch, state, forMs, maxFence] = decodeList(reply);
   return {
-    epoch: text(epoch),
-    votes: text(state) === "voting",
+    epoch: decodeString(epoch),
+    votes: decodeString(state) === "voting",
     barredForMs: decodeInteger(forMs),
-    greatest: decodeInteger(greatest),
+    maxFence: decodeInteger(maxFence),
   };
 }
 
@@ -55,15 +55,16 @@ export async function readMembership(
  * token is a safe minimum. If a majority lost its data, tokens continue from the greatest known token and the current
  * time.
  */
-export async function admit(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
-  const { values } = await sendToAll(quorum, {}, (other, options) => readMembership(quorum, other, options));
-  const recovering = values.filter(({ votes }) => !votes).length;
-  const enough =
-    values.length - recovering >= quorum.majority || recovering > quorum.nodes.length - quorum.majority;
-  if (!enough) return false;
-  const minimum = Math.max(...values.map(({ greatest }) => greatest));
+export async function admitNode(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
+  const { values } = await sendToAll(quorum, {}, (peer, options) => readMembership(quorum, peer, options));
+  const recoveringCount = values.filter(({ votes }) => !votes).length;
+  const hasEnoughReplies =
+    values.length - recoveringCount >= quorum.majority ||
+    recoveringCount > quorum.nodes.length - quorum.majority;
+  if (!hasEnoughReplies) return false;
+  const minFence = Math.max(...values.map(({ maxFence }) => maxFence));
   const reply = await createRound(quorum, {}).send(node, (options) =>
-    readMembership(quorum, node, options, { epoch, minimum }),
+    readMembership(quorum, node, options, { epoch, minFence }),
   );
   return "value" in reply && reply.value.votes;
 }

@@ -1,6 +1,6 @@
 import { checkReadable } from "../commands/script-caller.ts";
 import { HoldfastError, invalid, OutageError, REFUSAL_REASONS } from "../errors.ts";
-import { requestFailed } from "../store/redact.ts";
+import { requestFailedMessage } from "../store/redact.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Explains why a node gave no usable response. The message starts with the node's label. */
@@ -13,20 +13,24 @@ export class NodeError extends HoldfastError {
   readonly isOutage: boolean;
 
   constructor(label: string, error: unknown) {
-    const known = error instanceof HoldfastError ? error : undefined;
-    super(known?.code ?? "unavailable", `${label}: ${known?.message ?? requestFailed(error)}`, {
-      cause: known ? known.cause : error,
-      reason: REFUSAL_REASONS.find((reason) => reason === known?.reason),
-    });
-    this.isForeign = !known;
+    const holdfastError = error instanceof HoldfastError ? error : undefined;
+    super(
+      holdfastError?.code ?? "unavailable",
+      `${label}: ${holdfastError?.message ?? requestFailedMessage(error)}`,
+      {
+        cause: holdfastError ? holdfastError.cause : error,
+        reason: REFUSAL_REASONS.find((reason) => reason === holdfastError?.reason),
+      },
+    );
+    this.isForeign = !holdfastError;
     this.isOutage = error instanceof OutageError;
   }
 }
 
 /** Checks a script's per-lock results. -1 means a newer version wrote the record. */
-export function checkVersions([name]: readonly string[], numbers: number[]): number[] {
-  if (numbers.includes(-1)) checkReadable(name, ["newer"]);
-  return numbers;
+export function checkRecordVersions([name]: readonly string[], results: number[]): number[] {
+  if (results.includes(-1)) checkReadable(name, ["newer"]);
+  return results;
 }
 
 /**
@@ -35,21 +39,21 @@ export function checkVersions([name]: readonly string[], numbers: number[]): num
  * - If so many nodes rejected the request that a majority is impossible, returns the first rejection.
  * - If so many stores threw non-Holdfast errors that a majority is impossible, returns the first of those errors.
  */
-export function noMajority(
+export function noMajorityError(
   { majority, nodes }: Quorum,
   errors: readonly NodeError[],
   message = `fewer than ${majority} of the ${nodes.length} quorum nodes responded in time.`,
 ): unknown {
-  const tolerable = nodes.length - majority;
-  const refusals = errors.filter(({ code }) => code !== "unavailable");
-  if (refusals.length > tolerable) return refusals[0];
-  const foreign = errors.filter(({ isForeign }) => isForeign);
-  if (foreign.length > tolerable) return foreign[0]?.cause;
-  const silent = errors.find(({ code }) => code === "unavailable");
-  const explanation = silent?.cause ? ` ${silent.message}` : "";
-  const isDown = errors.filter(({ isOutage }) => isOutage).length > tolerable;
+  const maxFailures = nodes.length - majority;
+  const rejections = errors.filter(({ code }) => code !== "unavailable");
+  if (rejections.length > maxFailures) return rejections[0];
+  const foreignErrors = errors.filter(({ isForeign }) => isForeign);
+  if (foreignErrors.length > maxFailures) return foreignErrors[0]?.cause;
+  const unavailableError = errors.find(({ code }) => code === "unavailable");
+  const explanation = unavailableError?.cause ? ` ${unavailableError.message}` : "";
+  const isDown = errors.filter(({ isOutage }) => isOutage).length > maxFailures;
   return new (isDown ? OutageError : HoldfastError)("unavailable", message + explanation, {
-    cause: silent?.cause,
+    cause: unavailableError?.cause,
   });
 }
 
@@ -59,12 +63,12 @@ export function noMajority(
  * @param epochs - Each node's label and membership epoch.
  * @throws HoldfastError `invalid-argument`
  */
-export function checkDistinct(epochs: readonly (readonly [label: string, epoch: string])[]): void {
-  const labels = new Map<string, string>();
+export function checkDistinctNodes(epochs: readonly (readonly [label: string, epoch: string])[]): void {
+  const labelByEpoch = new Map<string, string>();
   for (const [label, epoch] of epochs) {
-    const other = labels.get(epoch);
-    if (other !== undefined)
-      throw invalid(`${other} and ${label} are the same database; each quorum node needs its own.`);
-    labels.set(epoch, label);
+    const otherLabel = labelByEpoch.get(epoch);
+    if (otherLabel !== undefined)
+      throw invalid(`${otherLabel} and ${label} are the same database; each quorum node needs its own.`);
+    labelByEpoch.set(epoch, label);
   }
 }

@@ -55,7 +55,7 @@ export interface QuorumSettings extends Required<Omit<QuorumOptions, "labels" | 
 
 const MIN_NODES = 3;
 const MAX_NODES = 9;
-const KNOWN = [
+const KNOWN_OPTIONS = [
   "maxTtlMs",
   "nodeTimeoutMs",
   "driftFactor",
@@ -69,7 +69,7 @@ const KNOWN = [
 
 /** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
 export function parseOptions(
-  caller: string,
+  apiName: string,
   stores: readonly Store[],
   options: QuorumOptions,
 ): QuorumSettings {
@@ -83,7 +83,7 @@ export function parseOptions(
     labels,
     waitUntil,
     clock = systemClock,
-  } = checkKnown(options, KNOWN, `${caller} option`);
+  } = checkKnown(options, KNOWN_OPTIONS, `${apiName} option`);
   checkClock(clock);
   if (typeof driftFactor !== "number" || !(driftFactor >= 0.01 && driftFactor <= 0.5))
     throw invalid("driftFactor must be a number from 0.01 to 0.5.");
@@ -93,7 +93,7 @@ export function parseOptions(
   if (waitUntil !== undefined && typeof waitUntil !== "function")
     throw invalid("waitUntil must be a function.");
   return {
-    nodes: checkNodes(caller, stores, labels),
+    nodes: checkNodes(apiName, stores, labels),
     maxTtlMs: checkMs("maxTtlMs", maxTtlMs, MIN_TTL_MS, DAY_MS),
     nodeTimeoutMs: checkMs("nodeTimeoutMs", nodeTimeoutMs, 1, MAX_TIMER_MS),
     driftFactor,
@@ -105,31 +105,31 @@ export function parseOptions(
   };
 }
 
-function checkNodes(caller: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
+function checkNodes(apiName: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
   if (!Array.isArray(stores) || stores.length < MIN_NODES || stores.length > MAX_NODES)
     throw invalid(
-      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, one per database, to survive a node failure.`,
+      `${apiName} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, one per database, to survive a node failure.`,
     );
   const nodeLabels = labels ?? stores.map((_, i) => `node-${i + 1}`);
-  const fits =
+  const areLabelsValid =
     Array.isArray(nodeLabels) &&
     nodeLabels.length === stores.length &&
     new Set(nodeLabels).size === nodeLabels.length &&
     [...nodeLabels].every((label) => typeof label === "string" && /^[\w.:-]{1,64}$/.test(label));
-  if (!fits)
+  if (!areLabelsValid)
     throw invalid("labels must be unique, one per node, and 1 to 64 characters from A-Z a-z 0-9 _ . : -");
   return [...stores].map((store: Store, i) => {
     const label = nodeLabels[i] as string;
     if (typeof store?.run !== "function")
-      throw invalid(`${caller}: ${label} must be a store, such as restStore({ url, token }).`);
+      throw invalid(`${apiName}: ${label} must be a store, such as restStore({ url, token }).`);
     if (store.locksOnly)
-      throw invalid(`${caller}: ${label} is itself a quorum. Pass its underlying stores instead.`);
+      throw invalid(`${apiName}: ${label} is itself a quorum. Pass its underlying stores instead.`);
     if (store.slotOf)
       throw invalid(
-        `${caller}: ${label} is a Redis Cluster, but a quorum node must be one server. Use a non-cluster server.`,
+        `${apiName}: ${label} is a Redis Cluster, but a quorum node must be one server. Use a non-cluster server.`,
       );
     if (stores.indexOf(store) !== i)
-      throw invalid(`${caller}: ${label} is a duplicate store. Each node needs its own database.`);
+      throw invalid(`${apiName}: ${label} is a duplicate store. Each node needs its own database.`);
     return { label, store };
   });
 }

@@ -2,7 +2,7 @@ import { MAX_TIMER_MS, raceTimeout } from "../clock.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** In-flight requests to nodes. A decision waits for some of them, and the rest finish in the background. */
-export class Pending {
+export class PendingRequests {
   readonly #quorum: Quorum;
   readonly #signal: AbortSignal | undefined;
   #count = 0;
@@ -28,13 +28,13 @@ export class Pending {
     );
   }
 
-  /** Returns false if no request finishes within `ms`. Rejects with the abort reason if aborted. */
-  async next(ms: number = MAX_TIMER_MS): Promise<boolean> {
+  /** Returns false if no request finishes within `timeoutMs`. Rejects with the abort reason if aborted. */
+  async next(timeoutMs: number = MAX_TIMER_MS): Promise<boolean> {
     const reply = new Promise<true>((resolve) => {
       this.#onReply = () => resolve(true);
     });
     // With no timeout, this timer shouldn't keep the process alive. The in-flight requests do that.
-    const isBackground = ms >= MAX_TIMER_MS;
-    return (await raceTimeout(this.#quorum.clock, ms, reply, this.#signal, isBackground)) ?? false;
+    const isBackground = timeoutMs >= MAX_TIMER_MS;
+    return (await raceTimeout(this.#quorum.clock, timeoutMs, reply, this.#signal, isBackground)) ?? false;
   }
 }

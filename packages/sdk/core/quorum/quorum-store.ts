@@ -2,7 +2,7 @@ import type { CommandStore } from "../commands/command-store.ts";
 import { checkNamespace } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { checkKnown, checkSignal } from "../validate.ts";
-import { type QuorumScript, quorumCommands, runThrough } from "./commands.ts";
+import { createCommandRunner, type QuorumScript, quorumCommands } from "./commands.ts";
 import { type NodeHealth, readHealth } from "./health.ts";
 import { listQuorumLocks } from "./inspect.ts";
 import type { QuorumOptions } from "./options.ts";
@@ -50,10 +50,10 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
   const quorum = createQuorum("quorumStore", nodes, options);
   const store: QuorumStore & CommandStore = {
     locksOnly: true,
-    lockCommands: (outer, namespace, emit) => quorumCommands(quorum, outer, namespace, emit),
-    surveyNames(outer, namespace, names, options) {
+    lockCommands: (outerStore, namespace, emit) => quorumCommands(quorum, outerStore, namespace, emit),
+    surveyNames(outerStore, namespace, names, options) {
       const client = createQuorumClient(quorum, namespace, undefined);
-      const run = runThrough(outer, namespace, undefined);
+      const run = createCommandRunner(outerStore, namespace, undefined);
       return run("list-locks", "inspect", names, options, (options) =>
         listQuorumLocks(client, names, options),
       );

@@ -1,4 +1,4 @@
-import { type Background, createBackground } from "../background.ts";
+import { createBackground, type RunInBackground } from "../background.ts";
 import type { Instant } from "../clock.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
@@ -17,49 +17,49 @@ export interface QuorumNode {
 }
 
 /** What a waiting attempt remembers from its earlier tries. */
-export interface EarlierTries {
+export interface AttemptHistory {
   /** The node to ask first for the next `left` tries. */
   readonly first: QuorumNode | undefined;
   left: number;
   /** Number of consecutive split votes, in which no attempt won a majority. */
-  readonly splits: number;
+  readonly splitVotes: number;
 }
 
 export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
   readonly nodes: readonly QuorumNode[];
   readonly majority: number;
   /** Keyed by attempt ID. */
-  readonly waiting: Map<string, EarlierTries>;
+  readonly waiting: Map<string, AttemptHistory>;
   /** Generates the next try's 8-character name (see `vote.lua`). Nodes order tries by the last 4 characters. */
-  readonly tryName: () => string;
+  readonly nextTryName: () => string;
   /** Generates a name for a node to use if it has to start a new membership epoch. */
-  readonly epochName: () => string;
-  readonly background: Background;
+  readonly nextEpochName: () => string;
+  readonly background: RunInBackground;
 }
 
 /** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
-export function createQuorum(caller: string, stores: readonly Store[], options: QuorumOptions): Quorum {
-  const { waitUntil, ...settings } = parseOptions(caller, stores, options);
+export function createQuorum(apiName: string, stores: readonly Store[], options: QuorumOptions): Quorum {
+  const { waitUntil, ...settings } = parseOptions(apiName, stores, options);
   const { clock, nodes } = settings;
   // The random part keeps try names unique when another process retries the same attempt. It's generated lazily because
   // Workers can't generate random numbers outside a request.
-  let random: string | undefined;
-  let tries = 0;
-  let epochs = 0;
+  let randomPrefix: string | undefined;
+  let tryCounter = 0;
+  let epochCounter = 0;
   return {
     ...settings,
     majority: Math.floor(nodes.length / 2) + 1,
     waiting: new Map(),
-    tryName() {
-      random ??= randomToken(clock);
-      tries = (tries + 1) % 36 ** 4;
-      return random.slice(0, 4) + tries.toString(36).padStart(4, "0");
+    nextTryName() {
+      randomPrefix ??= randomToken(clock);
+      tryCounter = (tryCounter + 1) % 36 ** 4;
+      return randomPrefix.slice(0, 4) + tryCounter.toString(36).padStart(4, "0");
     },
-    epochName() {
-      random ??= randomToken(clock);
-      return `${random}.${++epochs}`;
+    nextEpochName() {
+      randomPrefix ??= randomToken(clock);
+      return `${randomPrefix}.${++epochCounter}`;
     },
-    background: createBackground(caller, waitUntil),
+    background: createBackground(apiName, waitUntil),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Claim } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
-import { poll, type Question } from "./collect-replies.ts";
-import { noMajority } from "./node-errors.ts";
+import { collectReplies, type QuorumRequest } from "./collect-replies.ts";
+import { noMajorityError } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
 import { sendToAll } from "./round.ts";
 import { withdrawVote } from "./vote.ts";
@@ -18,15 +18,15 @@ export async function endAttempt(
   options: RunOptions,
 ): Promise<boolean> {
   const { majority, nodes } = client;
-  const question: Question = {
+  const request: QuorumRequest = {
     count: names.length,
     // An orphaned vote blocks the lock, so retry a failed node even after the result is known.
     retries: 1,
     send: (node, nodeOptions) => withdrawVote(client, node, names, attempt, "final", nodeOptions),
   };
-  const { results, errors } = await poll(client, question, options);
+  const { results, errors } = await collectReplies(client, request, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
-    throw noMajority(client, errors);
+    throw noMajorityError(client, errors);
   // Count an undecided result as held, because an unresponsive node may have had the lease.
   return results.every((held) => held !== 0);
 }
@@ -45,6 +45,6 @@ export async function forceRelease(
     (node, nodeOptions) => client.commandsFor(node).forceRelease(name, attempt, nodeOptions, holder),
     (released) => (released ? "yes" : "no"),
   );
-  if (values.length < client.majority) throw noMajority(client, errors);
+  if (values.length < client.majority) throw noMajorityError(client, errors);
   return values.includes(true);
 }

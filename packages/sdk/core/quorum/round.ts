@@ -24,42 +24,42 @@ export interface Round {
   readonly send: SendToNode;
   readonly signal: AbortSignal | undefined;
   /** Ends the round. Failed requests are then retried at most `retries` times. */
-  decided(): void;
+  markDecided(): void;
 }
 
 /** Each request uses the node timeout, capped by the caller's remaining budget. */
 export function createRound(quorum: Quorum, options: RunOptions, retries = 0): Round {
   const { clock, nodeTimeoutMs } = quorum;
   const { signal, background, onRetry } = options;
-  const begun = instant(clock);
-  let open = true;
-  const retryWhile = (attempt: number) => open || attempt <= retries;
+  const roundStartedAt = instant(clock);
+  let isOpen = true;
+  const retryWhile = (attempt: number) => isOpen || attempt <= retries;
   return {
     signal,
     async send(node, request, toVote = () => "yes") {
-      const started = instant(clock);
-      const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, begun);
-      const limitMs = Math.min(nodeTimeoutMs, leftMs);
+      const sentAt = instant(clock);
+      const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, roundStartedAt);
+      const timeoutMs = Math.min(nodeTimeoutMs, leftMs);
       const reportVote = (vote: NodeVote) => {
-        const durationMs = elapsedMs(clock, started);
+        const durationMs = elapsedMs(clock, sentAt);
         options.onNotice?.({ type: "voted", node: node.label, vote, durationMs });
         return durationMs;
       };
       try {
-        const limits = { budgetMs: limitMs, attemptMs: limitMs };
+        const limits = { budgetMs: timeoutMs, attemptMs: timeoutMs };
         const value = await request({ signal, background, onRetry, retryWhile, ...limits });
         node.latencyMs = reportVote(toVote(value));
         return { value, durationMs: node.latencyMs };
       } catch (thrown) {
         const error = new NodeError(node.label, thrown);
         // The caller aborted, which says nothing about the node's health, so don't report a vote.
-        if (signal?.aborted) return { error, durationMs: elapsedMs(clock, started) };
+        if (signal?.aborted) return { error, durationMs: elapsedMs(clock, sentAt) };
         node.latencyMs = undefined;
         return { error, durationMs: reportVote(errorToVote(error)) };
       }
     },
-    decided() {
-      open = false;
+    markDecided() {
+      isOpen = false;
     },
   };
 }

@@ -2,11 +2,11 @@ import { scanKeys } from "../commands/list-keys.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
 import { parseName } from "../names.ts";
 import type { RunOptions } from "../store/store.ts";
-import { noMajority } from "./node-errors.ts";
+import { noMajorityError } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
 import { createRound, type SendToNode } from "./round.ts";
 
-interface Position {
+interface ScanPosition {
   readonly index: number;
   /** Number of earlier nodes that didn't respond. */
   readonly silent: number;
@@ -33,44 +33,46 @@ export async function scan(
   const { index, silent, nodeCursor } = decodeCursor(cursor);
   const node = nodes[index];
   if (!node) return ["0"];
-  const page = await send(node, (run) => scanKeys(node.store, nodeCursor, pattern, count, run));
+  const page = await send(node, (runOptions) => scanKeys(node.store, nodeCursor, pattern, count, runOptions));
   if ("error" in page) {
     options.signal?.throwIfAborted();
     if (page.error.isForeign) throw page.error.cause;
     if (page.error.code !== "unavailable") throw page.error;
-    if (silent + 1 >= majority) throw noMajority(quorum, [page.error]);
+    if (silent + 1 >= majority) throw noMajorityError(quorum, [page.error]);
     return [encodeCursor({ index: index + 1, silent: silent + 1, nodeCursor: "0" })];
   }
-  const [next = "0", ...found] = page.value;
-  const keys = await omitListed(send, nodes.slice(0, index), [...new Set(found)]);
-  if (next !== "0") return [encodeCursor({ index, silent, nodeCursor: next }), ...keys];
+  const [nextCursor = "0", ...foundKeys] = page.value;
+  const keys = await omitAlreadyListed(send, nodes.slice(0, index), [...new Set(foundKeys)]);
+  if (nextCursor !== "0") return [encodeCursor({ index, silent, nodeCursor: nextCursor }), ...keys];
   const isLast = index + 1 - silent > nodes.length - majority;
   return [isLast ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
-async function omitListed(
+async function omitAlreadyListed(
   send: SendToNode,
-  earlier: Quorum["nodes"],
+  earlierNodes: Quorum["nodes"],
   keys: readonly string[],
 ): Promise<string[]> {
   const [namespace] = keys[0]?.split(":{", 1) ?? [];
   if (namespace === undefined) return [];
   const names = keys.map((key) => parseName(namespace, key));
-  const known = await Promise.all(
-    earlier.map((other) => send(other, (run) => listNamedLocks(other.store, namespace, names, run))),
+  const replies = await Promise.all(
+    earlierNodes.map((earlierNode) =>
+      send(earlierNode, (runOptions) => listNamedLocks(earlierNode.store, namespace, names, runOptions)),
+    ),
   );
-  const listed = new Set(
-    known.flatMap((reply) => ("value" in reply ? reply.value : [])).map(({ name }) => name),
+  const listedNames = new Set(
+    replies.flatMap((reply) => ("value" in reply ? reply.value : [])).map(({ name }) => name),
   );
-  return keys.filter((_, i) => !listed.has(names[i] ?? ""));
+  return keys.filter((_, i) => !listedNames.has(names[i] ?? ""));
 }
 
 /** Format: the node index and the unresponsive node count (one digit each), a dot, and the node's cursor. */
-function encodeCursor({ index, silent, nodeCursor }: Position): string {
+function encodeCursor({ index, silent, nodeCursor }: ScanPosition): string {
   return `${index * 10 + silent}.${nodeCursor}`;
 }
 
-function decodeCursor(cursor: string): Position {
+function decodeCursor(cursor: string): ScanPosition {
   const [digits = "0", nodeCursor = "0"] = cursor.split(/\.(.*)/);
   return { index: Math.floor(Number(digits) / 10), silent: Number(digits) % 10, nodeCursor };
 }

@@ -20,20 +20,20 @@ export async function callScript(
   options: RunOptions,
 ): Promise<Reply> {
   // The lock keys may be followed by cancellation keys.
-  const records = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
-  const [first = ""] = records;
-  const namespace = first.slice(0, first.indexOf(":{"));
-  const names = records.map((key) => parseName(namespace, key));
+  const recordKeys = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
+  const [firstKey = ""] = recordKeys;
+  const namespace = firstKey.slice(0, firstKey.indexOf(":{"));
+  const names = recordKeys.map((key) => parseName(namespace, key));
   const [name = ""] = names;
   const commands = quorumCommands(quorum, store, namespace, undefined);
-  const at = (i: number) => args[i] ?? "";
+  const argAt = (i: number) => args[i] ?? "";
 
   switch (script) {
     case "acquire": {
-      const { claim, terms } = decodeEntry(at(2));
-      const target = { ...mutex(name), kind: at(0) as Target["kind"] };
-      const acquireMode = at(3) as Parameters<StoreCommands["acquire"]>[3];
-      const reply = await commands.acquire(target, claim, terms, acquireMode, Number(at(4)), options);
+      const { claim, terms } = decodeQueueEntry(argAt(2));
+      const target = { ...mutex(name), kind: argAt(0) as Target["kind"] };
+      const acquireMode = argAt(3) as Parameters<StoreCommands["acquire"]>[3];
+      const reply = await commands.acquire(target, claim, terms, acquireMode, Number(argAt(4)), options);
       if (reply.status === "granted")
         return ["granted", reply.fence, reply.remainingMs, reply.owner, reply.serverNow];
       if (reply.status === "ended") return ["ended"];
@@ -42,7 +42,7 @@ export async function callScript(
       return ["held", reply.freeInMs, reply.heldForMs, 0, reply.serverNow];
     }
     case "acquire-all": {
-      const { claim, terms } = decodeEntry(at(0));
+      const { claim, terms } = decodeQueueEntry(argAt(0));
       const reply = await commands.acquireAll(names, claim, terms, options);
       if (reply.status === "granted")
         return ["granted", reply.remainingMs, reply.owner, reply.serverNow, ...reply.fences];
@@ -53,28 +53,28 @@ export async function callScript(
     case "extend": {
       const leases = names.map((name, i) => ({
         name,
-        attempt: at(3 * i),
-        owner: at(3 * i + 1),
-        ttlMs: Number(at(3 * i + 2)),
+        attempt: argAt(3 * i),
+        owner: argAt(3 * i + 1),
+        ttlMs: Number(argAt(3 * i + 2)),
       }));
       return commands.extend(leases, options);
     }
     case "release": {
-      const leases = names.map((name, i) => ({ name, fence: Number(at(2 + i)) }));
-      const released = await commands.release(leases, { attempt: at(0), owner: at(1) }, options);
+      const leases = names.map((name, i) => ({ name, fence: Number(argAt(2 + i)) }));
+      const released = await commands.release(leases, { attempt: argAt(0), owner: argAt(1) }, options);
       return names.map(() => Number(released));
     }
     case "cancel":
       for (const [i, name] of names.entries()) {
-        const { claim, terms } = decodeEntry(args[3 * i + 2] ?? at(2));
+        const { claim, terms } = decodeQueueEntry(args[3 * i + 2] ?? argAt(2));
         await commands.takeBack([mutex(name)], claim, terms, options);
       }
       return 1;
     case "force-release":
-      return Number(await commands.forceRelease(name, at(0), options, args[1]));
+      return Number(await commands.forceRelease(name, argAt(0), options, args[1]));
     case "inspect": {
-      const seen = await commands.inspect(name, Number(at(0)), options);
-      const { kind, capacity, used, fence, serverNow, closedUntil, waiting, holders } = seen;
+      const inspection = await commands.inspect(name, Number(argAt(0)), options);
+      const { kind, capacity, used, fence, serverNow, closedUntil, waiting, holders } = inspection;
       const rows = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
         ...[hash, expiry, fence, weight, mode],
         metadata === undefined ? "-" : JSON.stringify(metadata),
@@ -89,7 +89,7 @@ export async function callScript(
   }
 }
 
-function decodeEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
+function decodeQueueEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
   const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , json = "-"] = entry.split(" ");
   const metadata = decodeMetadata(json) === undefined ? "" : json;
   const terms = { ...UNQUEUED, ttlMs: Number(ttlMs), lockDelayMs: Number(lockDelayMs), metadata };

@@ -2,7 +2,7 @@ import { randomFraction } from "../clock.ts";
 import type { AcquireAllReply } from "../commands/replies.ts";
 import type { AttemptTerms, Claim } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
-import { elect } from "./acquire-majority.ts";
+import { acquireMajority } from "./acquire-majority.ts";
 import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
@@ -10,13 +10,13 @@ import { proposeFence } from "./vote.ts";
  * After a node votes no, later tries contact that node before the others, up to this many times. Then one try contacts
  * all nodes concurrently, in case that node missed a release and would keep voting no.
  */
-const TRIES_WITH_FIRST = 3;
-const LONG_IN_ROUND_TRIPS = 5;
+const MAX_SINGLE_NODE_TRIES = 3;
+const LONG_HOLD_ROUND_TRIPS = 5;
 /**
  * How many waiting attempts to remember. A process usually has fewer than this. If it has more, the oldest attempt is
  * forgotten, and that attempt's next try contacts all nodes.
  */
-const MAX_WAITING = 1000;
+const MAX_WAITING_ATTEMPTS = 1000;
 
 /** Tries once to acquire all the locks or none. */
 export async function tryToAcquire(
@@ -27,30 +27,30 @@ export async function tryToAcquire(
   options: RunOptions,
 ): Promise<Exclude<AcquireAllReply, { status: "apart" }>> {
   const { waiting } = client;
-  const earlier = waiting.get(attempt) ?? { first: undefined, left: 0, splits: 0 };
-  const first = names.length === 1 && earlier.left-- > 0 ? earlier.first : undefined;
+  const history = waiting.get(attempt) ?? { first: undefined, left: 0, splitVotes: 0 };
+  const firstNode = names.length === 1 && history.left-- > 0 ? history.first : undefined;
   // Each try has its own owner. Otherwise, withdrawing a failed try's votes could remove the next try's votes. A lease
   // belongs to the try that won it.
-  const claim = { attempt, owner: `${owner}.${client.tryName()}` };
+  const claim = { attempt, owner: `${owner}.${client.nextTryName()}` };
   const candidate = { names, claim, terms, fence: proposeFence(client) };
-  const outcome = await elect(client, candidate, first, 1 + earlier.splits, options);
+  const outcome = await acquireMajority(client, candidate, firstNode, 1 + history.splitVotes, options);
   if (outcome.status !== "held") {
     waiting.delete(attempt);
     return outcome;
   }
   const { rejectedBy, ...busy } = outcome;
-  const splits = rejectedBy ? 0 : earlier.splits + 1;
-  if (!rejectedBy || rejectedBy !== first) {
-    const next = isHeldLong(client, busy.heldForMs) ? rejectedBy : undefined;
+  const splitVotes = rejectedBy ? 0 : history.splitVotes + 1;
+  if (!rejectedBy || rejectedBy !== firstNode) {
+    const nextFirstNode = isHeldLong(client, busy.heldForMs) ? rejectedBy : undefined;
     waiting.delete(attempt);
-    waiting.set(attempt, { first: next, left: TRIES_WITH_FIRST, splits });
+    waiting.set(attempt, { first: nextFirstNode, left: MAX_SINGLE_NODE_TRIES, splitVotes });
     const [oldest = ""] = waiting.keys();
-    if (waiting.size > MAX_WAITING) waiting.delete(oldest);
+    if (waiting.size > MAX_WAITING_ATTEMPTS) waiting.delete(oldest);
   }
-  return { ...busy, retryInMs: retryInMs(client, busy, splits) };
+  return { ...busy, retryInMs: retryInMs(client, busy, splitVotes) };
 }
 
-export function toAttempt({ attempt, owner }: Claim): Claim {
+export function toAttemptClaim({ attempt, owner }: Claim): Claim {
   return { attempt, owner: owner.slice(0, owner.lastIndexOf(".")) };
 }
 
@@ -61,12 +61,12 @@ export function toAttempt({ attempt, owner }: Claim): Claim {
  */
 function isHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
   const roundTrips = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
-  return heldForMs >= LONG_IN_ROUND_TRIPS * (roundTrips[majority - 1] ?? 0);
+  return heldForMs >= LONG_HOLD_ROUND_TRIPS * (roundTrips[majority - 1] ?? 0);
 }
 
-const MIN_PAUSE_MS = 20;
-const MIN_RANGE_MS = 150;
-const MAX_RANGE_MS = 1000;
+const MIN_RETRY_DELAY_MS = 20;
+const MIN_JITTER_RANGE_MS = 150;
+const MAX_JITTER_RANGE_MS = 1000;
 
 /**
  * Returns the retry delay in milliseconds, randomized so clients don't split the vote again. The range grows with
@@ -76,11 +76,12 @@ const MAX_RANGE_MS = 1000;
 function retryInMs(
   { clock }: Quorum,
   { freeInMs, heldForMs }: { readonly freeInMs: number; readonly heldForMs: number },
-  splits: number,
+  splitVotes: number,
 ): number {
-  const rangeMs = Math.min(MIN_RANGE_MS * 2 ** splits, MAX_RANGE_MS);
-  const heldRangeMs = Math.min(Math.max(heldForMs / 2, rangeMs), MAX_RANGE_MS);
-  const pauseMs = Math.max(heldRangeMs * randomFraction(clock), MIN_PAUSE_MS);
-  const afterExpiryMs = freeInMs + MIN_PAUSE_MS + (rangeMs - MIN_PAUSE_MS) * randomFraction(clock);
-  return Math.ceil(Math.min(pauseMs, afterExpiryMs));
+  const rangeMs = Math.min(MIN_JITTER_RANGE_MS * 2 ** splitVotes, MAX_JITTER_RANGE_MS);
+  const heldRangeMs = Math.min(Math.max(heldForMs / 2, rangeMs), MAX_JITTER_RANGE_MS);
+  const delayMs = Math.max(heldRangeMs * randomFraction(clock), MIN_RETRY_DELAY_MS);
+  const afterExpiryMs =
+    freeInMs + MIN_RETRY_DELAY_MS + (rangeMs - MIN_RETRY_DELAY_MS) * randomFraction(clock);
+  return Math.ceil(Math.min(delayMs, afterExpiryMs));
 }

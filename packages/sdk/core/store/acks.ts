@@ -34,7 +34,7 @@ export interface Acks extends Required<AcksOptions> {
    *
    * @throws HoldfastError `refused` if it doesn't, or `unauthorized` if the check isn't permitted.
    */
-  begin(send: SendCommand, traits: ServerTraits): Promise<Acknowledgement>;
+  begin(send: SendCommand, traits: ServerTraits): Promise<Acknowledgment>;
   /**
    * Forces waiters to confirm grants received by notification. Such a grant was written by another client's release,
    * which didn't wait for replicas. This rewrites the notification's lease to 0 ms, so the waiter has to send an
@@ -46,19 +46,19 @@ export interface Acks extends Required<AcksOptions> {
 /** @throws HoldfastError `invalid-argument` for an invalid option. `timeoutMs` is the store's timeout. */
 export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): Acks | undefined {
   if (options === undefined) return undefined;
-  const known = ["replicas", "timeoutMs", "onTooFew", "fsync"];
-  const { onTooFew = "fail", fsync = false, ...acks } = checkKnown(options, known, "acks option");
+  const knownOptions = ["replicas", "timeoutMs", "onTooFew", "fsync"];
+  const { onTooFew = "fail", fsync = false, ...acks } = checkKnown(options, knownOptions, "acks option");
   checkFlag("acks.fsync", fsync);
   if (onTooFew !== "fail" && onTooFew !== "warn") throw invalid('acks.onTooFew must be "fail" or "warn".');
   checkWhole("acks.replicas", acks.replicas, fsync ? 0 : 1, 100, "", fsync ? "" : " (or 0 with fsync)");
   checkMs("acks.timeoutMs", acks.timeoutMs, 1, Math.floor(timeoutMs / 2), " (half the store's timeoutMs)");
-  const wanted = { ...acks, onTooFew, fsync };
+  const settings = { ...acks, onTooFew, fsync };
   return {
-    ...wanted,
+    ...settings,
     async begin(send, traits) {
       if (!traits.joined) await checkSameConnection(send);
       traits.joined = true;
-      return acknowledgement(wanted);
+      return createAcknowledgment(settings);
     },
     unproven: (subscribe) => (channel, onMessage, signal) =>
       subscribe(channel, (message) => onMessage(message.replace(/^(granted .* )\d+$/, "$10")), signal),
@@ -66,7 +66,7 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
 }
 
 /** How many times to compare connection IDs. With a pool of two, one check would pass by luck half the time. */
-const CHECKS = 10;
+const CONNECTION_CHECKS = 10;
 
 /**
  * Compares the IDs of the connections that run a request's two commands. Upstash rejects CLIENT over REST, which is
@@ -74,15 +74,15 @@ const CHECKS = 10;
  * not split a request across connections.
  */
 async function checkSameConnection(send: SendCommand): Promise<void> {
-  const clientId = ["CLIENT", "ID"];
-  for (let i = 0; i < CHECKS; i++) {
-    const [reply, next] = await send(clientId, () => clientId);
+  const clientIdCommand = ["CLIENT", "ID"];
+  for (let i = 0; i < CONNECTION_CHECKS; i++) {
+    const [reply, nextReply] = await send(clientIdCommand, () => clientIdCommand);
     if ("error" in reply) {
       const error = serverError("acks", reply.error);
       if (error.code === "refused") return;
       throw error;
     }
-    if (!next || "error" in next || next.result !== reply.result)
+    if (!nextReply || "error" in nextReply || nextReply.result !== reply.result)
       throw new HoldfastError(
         "refused",
         "acks: the REST endpoint splits a request's commands across multiple connections. Configure it to use one.",
@@ -91,7 +91,7 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
 }
 
 /** Handles replica acknowledgment for one script. */
-export interface Acknowledgement {
+export interface Acknowledgment {
   /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
   readonly command: NextCommand;
   /**
@@ -104,7 +104,12 @@ export interface Acknowledgement {
   check(reply: CommandReply | undefined, required: boolean, options: RunOptions): void;
 }
 
-function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<AcksOptions>): Acknowledgement {
+function createAcknowledgment({
+  replicas,
+  timeoutMs,
+  onTooFew,
+  fsync,
+}: Required<AcksOptions>): Acknowledgment {
   const wanted = replicas + Number(fsync);
   let waitedMs = timeoutMs;
   return {
@@ -125,9 +130,9 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
       // each, because non-Redis servers may return anything.
       const counts: unknown[] = [reply.result].flat();
-      const upTo = (most: number, i: number) =>
-        Number.isSafeInteger(counts[i]) ? Math.min(counts[i] as number, most) : 0;
-      const acknowledged = fsync ? upTo(1, 0) + upTo(replicas, 1) : upTo(replicas, 0);
+      const cappedCount = (max: number, i: number) =>
+        Number.isSafeInteger(counts[i]) ? Math.min(counts[i] as number, max) : 0;
+      const acknowledged = fsync ? cappedCount(1, 0) + cappedCount(replicas, 1) : cappedCount(replicas, 0);
       if (!required || acknowledged >= wanted) return;
       onNotice?.({ type: "under-replicated", acknowledged, wanted });
       if (onTooFew === "fail")

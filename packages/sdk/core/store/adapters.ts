@@ -5,7 +5,7 @@ import type { Store } from "./store.ts";
  * Returns the name of the store adapter for a Redis client, or `undefined` for other values. Detects the client by its
  * methods instead of its class, because the class may come from another copy of the client's package.
  */
-function storeFor(client: unknown): string | undefined {
+function suggestAdapter(client: unknown): string | undefined {
   const has = (name: string) => hasFunction(client, name);
   if (has("createBuiltinCommand")) return "ioredisStore(client) from holdfast/redis";
   if (has("sendCommand") && has("connect")) return "nodeRedisStore(client) from holdfast/redis";
@@ -18,7 +18,7 @@ function hasFunction(value: unknown, name: string): boolean {
 }
 
 export function isRedisClient(value: unknown): boolean {
-  return storeFor(value) !== undefined;
+  return suggestAdapter(value) !== undefined;
 }
 
 /**
@@ -26,11 +26,11 @@ export function isRedisClient(value: unknown): boolean {
  * binding, or a mock client.
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
-  const adapter = storeFor(client);
+  const adapter = suggestAdapter(client);
   // Don't suggest the adapter that was just called. If that adapter rejected its own kind of client, the value is an
   // outdated client or a pipeline, and no store can use those.
-  const isOther = adapter !== undefined && !needs.startsWith(adapter.slice(0, adapter.indexOf("(")));
-  if (isOther) return invalid(`${needs}. For this client, use ${adapter}.`);
+  const isOtherAdapter = adapter !== undefined && !needs.startsWith(adapter.slice(0, adapter.indexOf("(")));
+  if (isOtherAdapter) return invalid(`${needs}. For this client, use ${adapter}.`);
   if (hasFunction(client, "idFromName"))
     return invalid(`${needs}. For this binding, use durableObjectStore(env.HOLDFAST) instead.`);
   const hasCommands = ["get", "set", "eval"].some((command) => hasFunction(client, command));

@@ -4,12 +4,12 @@ import { HoldfastError, hasCode } from "../errors.ts";
 import { notify } from "../events.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { SendCommands, SendOutcome } from "./replies.ts";
-import { refusesAllCommands } from "./server-error.ts";
+import { rejectsAllCommands } from "./server-error.ts";
 
 /** Each concurrent request needs its own connection, and file descriptors are limited. */
-const MAX_OPEN_REQUESTS = 32;
+const MAX_CONCURRENT_REQUESTS = 32;
 /** Workers queue any requests beyond this limit. */
-const MAX_OPEN_IN_A_WORKER = 6;
+const MAX_CONCURRENT_IN_WORKER = 6;
 /** Maximum commands per request. Every caller in a batch waits for its last command, so large batches add latency. */
 const MAX_BATCH_COMMANDS = 100;
 /** Maximum batch body size: nginx accepts 1 MiB by default, and Upstash 10 MB. A larger command is sent alone. */
@@ -17,7 +17,7 @@ const MAX_BATCH_BYTES = 1_000_000;
 /** Maximum time a command stays queued, since the server may never respond to earlier requests. */
 const MAX_WAIT_MS = 100;
 
-interface Call {
+interface QueuedCall {
   readonly commands: readonly (readonly string[])[];
   readonly bytes: number;
   readonly signal: () => AbortSignal;
@@ -31,51 +31,52 @@ interface Call {
  * A call that would succeed alone also succeeds in a batch.
  */
 export function batchRequests(clock: Clock, send: SendCommands): SendCommands {
-  const maxOpen = isWorkerd() ? MAX_OPEN_IN_A_WORKER : MAX_OPEN_REQUESTS;
-  let waiting: Call[] = [];
-  const open = new Set<AbortSignal>();
+  const maxConcurrent = isWorkerd() ? MAX_CONCURRENT_IN_WORKER : MAX_CONCURRENT_REQUESTS;
+  let queue: QueuedCall[] = [];
+  const inFlight = new Set<AbortSignal>();
   let timer: unknown;
 
   const request: SendCommands = async (commands, signal) => {
-    const own = signal();
-    open.add(own);
+    const requestSignal = signal();
+    inFlight.add(requestSignal);
     try {
-      return await send(commands, () => own);
+      return await send(commands, () => requestSignal);
     } finally {
-      open.delete(own);
-      if (waiting.length > 0) sendWaiting();
+      inFlight.delete(requestSignal);
+      if (queue.length > 0) sendQueued();
     }
   };
 
   function isFull(): boolean {
     // Stop counting aborted requests, because some `fetch` implementations ignore the signal and never settle.
-    if (open.size >= maxOpen) for (const signal of open) if (signal.aborted) open.delete(signal);
-    return open.size >= maxOpen;
+    if (inFlight.size >= maxConcurrent)
+      for (const signal of inFlight) if (signal.aborted) inFlight.delete(signal);
+    return inFlight.size >= maxConcurrent;
   }
 
-  function sendWaiting(): void {
+  function sendQueued(): void {
     clock.clearTimeout(timer);
-    waiting = waiting.filter(isAwaited);
-    const calls = waiting.splice(0, batchSize(waiting));
-    if (waiting.length > 0) timer = backgroundTimer(clock, sendWaiting, MAX_WAIT_MS);
+    queue = queue.filter(isActive);
+    const calls = queue.splice(0, batchSize(queue));
+    if (queue.length > 0) timer = backgroundTimer(clock, sendQueued, MAX_WAIT_MS);
     void sendBatch(request, calls);
   }
 
   return (commands, signal, onResend) => {
-    if (waiting.length === 0 && !isFull()) return request(commands, signal);
+    if (queue.length === 0 && !isFull()) return request(commands, signal);
     return new Promise((resolve, reject) => {
       const bytes = new TextEncoder().encode(JSON.stringify(commands)).length;
-      waiting.push({ commands, bytes, signal, onResend, resolve, reject });
-      if (waiting.length === 1) timer = backgroundTimer(clock, sendWaiting, MAX_WAIT_MS);
+      queue.push({ commands, bytes, signal, onResend, resolve, reject });
+      if (queue.length === 1) timer = backgroundTimer(clock, sendQueued, MAX_WAIT_MS);
     });
   };
 }
 
-function isAwaited({ signal }: Call): boolean {
+function isActive({ signal }: QueuedCall): boolean {
   return !signal().aborted;
 }
 
-function batchSize(calls: readonly Call[]): number {
+function batchSize(calls: readonly QueuedCall[]): number {
   let bytes = 0;
   for (const [i, call] of calls.entries()) {
     bytes += call.bytes;
@@ -93,14 +94,14 @@ function batchSize(calls: readonly Call[]): number {
  * Callers are notified of each resend because their commands may already have run, for example if only the reply was
  * too large.
  */
-async function sendBatch(request: SendCommands, calls: readonly Call[]): Promise<void> {
+async function sendBatch(request: SendCommands, calls: readonly QueuedCall[]): Promise<void> {
   const [first, second] = calls;
   if (!first) return;
   if (!second) return request(first.commands, first.signal).then(first.resolve, first.reject);
   try {
     const commands = calls.flatMap((call) => call.commands);
     const outcomes = await request(commands, sharedSignal(calls));
-    if (!mayBeCausedByOne(outcomes)) {
+    if (!mayBeSingleCommandError(outcomes)) {
       for (const [i, { resolve }] of calls.entries()) resolve([outcomes[i] ?? (outcomes[0] as SendOutcome)]);
       return;
     }
@@ -110,15 +111,18 @@ async function sendBatch(request: SendCommands, calls: readonly Call[]): Promise
       return;
     }
   }
-  const awaited = calls.filter(isAwaited);
-  for (const call of awaited) notify(call.onResend, undefined);
-  const half = Math.ceil(awaited.length / 2);
-  await Promise.all([sendBatch(request, awaited.slice(0, half)), sendBatch(request, awaited.slice(half))]);
+  const activeCalls = calls.filter(isActive);
+  for (const call of activeCalls) notify(call.onResend, undefined);
+  const half = Math.ceil(activeCalls.length / 2);
+  await Promise.all([
+    sendBatch(request, activeCalls.slice(0, half)),
+    sendBatch(request, activeCalls.slice(half)),
+  ]);
 }
 
 /** Whether a batch got a single error that might not apply to all its commands. */
-function mayBeCausedByOne([only, another]: readonly SendOutcome[]): boolean {
-  return only !== undefined && another === undefined && "error" in only && !refusesAllCommands(only.error);
+function mayBeSingleCommandError([first, second]: readonly SendOutcome[]): boolean {
+  return first !== undefined && second === undefined && "error" in first && !rejectsAllCommands(first.error);
 }
 
 /** Copies an error for one call in a batch, because each call adds its own lock name and stack trace. */
@@ -126,9 +130,9 @@ function copyError(error: unknown): unknown {
   return error instanceof HoldfastError ? new HoldfastError(error.code, error.message) : error;
 }
 
-function sharedSignal(calls: readonly Call[]): () => AbortSignal {
+function sharedSignal(calls: readonly QueuedCall[]): () => AbortSignal {
   const controller = new AbortController();
-  let left = calls.length;
-  for (const { signal } of calls) onAbort(signal(), () => --left === 0 && controller.abort());
+  let activeCount = calls.length;
+  for (const { signal } of calls) onAbort(signal(), () => --activeCount === 0 && controller.abort());
   return () => controller.signal;
 }

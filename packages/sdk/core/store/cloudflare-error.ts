@@ -1,8 +1,8 @@
 /** The code on Cloudflare's error page, in its plain text, HTML, or JSON form. */
-const ERROR_CODE = /error[ _-]code\W{1,4}(1\d{3})\b/i;
+const ERROR_CODE_PATTERN = /error[ _-]code\W{1,4}(1\d{3})\b/i;
 
 /** The fix for error 1042 if the caller accepts a `fetch` option. */
-const BINDING_OR_FLAG = "use a service binding or the global_fetch_strictly_public compatibility flag";
+const SAME_ZONE_FETCH_FIX = "use a service binding or the global_fetch_strictly_public compatibility flag";
 
 /**
  * Describes a response that Cloudflare generated instead of the server, or returns "" for any other response. Only the
@@ -10,8 +10,8 @@ const BINDING_OR_FLAG = "use a service binding or the global_fetch_strictly_publ
  *
  * @param fix - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
  */
-export function cloudflareError(body: string, fix: string = BINDING_OR_FLAG): string {
-  const code = ERROR_CODE.exec(body)?.[1];
+export function cloudflareError(body: string, fix: string = SAME_ZONE_FETCH_FIX): string {
+  const code = ERROR_CODE_PATTERN.exec(body)?.[1];
   if (!code) return "";
   const advice =
     code === "1042"

@@ -19,7 +19,7 @@ import { runScript } from "./script-runner.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Store } from "./store.ts";
-import { type Listen, subscribeBy } from "./subscribe.ts";
+import { createSubscribe, type Listen } from "./subscribe.ts";
 import { withTimeLimit } from "./time-limit.ts";
 
 /**
@@ -70,17 +70,20 @@ export type Ask = (
  * @throws HoldfastError `invalid-argument` for an invalid option.
  */
 export function createStore(transport: Transport, options: StoreTiming = {}): Store {
-  return storeOver(transport, parseStoreTiming(transport.maker ?? "createStore", options));
+  return storeFromTransport(transport, parseStoreTiming(transport.maker ?? "createStore", options));
 }
 
-export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks }: ParsedTiming): Store {
+export function storeFromTransport(
+  transport: Transport,
+  { clock, retry, timeoutMs, acks }: ParsedTiming,
+): Store {
   const { listen, traits = {} } = transport;
-  const subscribe = listen && subscribeBy(clock, timeoutMs, listen);
+  const subscribe = listen && createSubscribe(clock, timeoutMs, listen);
   /**
    * In a Worker, each incoming request gets its own batching and loader state, because one request can't await
    * another's I/O.
    */
-  const scope = perRequest(() => ({
+  const requestState = perRequest(() => ({
     send: transport.opensConnections ? batchRequests(clock, transport.send) : transport.send,
     loaders: new Map(),
   }));
@@ -88,9 +91,9 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
   const request = (
     command: readonly string[],
     options: RunOptions,
-    started: Instant,
+    startedAt: Instant,
     next?: NextCommand,
-    send: SendCommands = scope().send,
+    send: SendCommands = requestState().send,
   ) => {
     const onResend = () => {
       options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
@@ -101,9 +104,11 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       options.signal?.throwIfAborted();
       options.onSend?.();
       const commands = next ? [command, next(limitMs)] : [command];
-      const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal, onResend));
+      const outcomes = await withTimeLimit(clock, limitMs, options, (signal) =>
+        send(commands, signal, onResend),
+      );
       return withHost(
-        "retry" in sent ? sent : combineOutcomes(sent, options.mayReturnQueued),
+        "retry" in outcomes ? outcomes : combineOutcomes(outcomes, options.mayReturnQueued),
         transport.host,
       );
     };
@@ -113,11 +118,11 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       timeoutMs,
       next ? withTimeForReplicas(options) : options,
       tryOnce,
-      started,
+      startedAt,
     );
   };
 
-  const server = { clock, request, traits, acks, loaders: () => scope().loaders };
+  const server = { clock, request, traits, acks, loaders: () => requestState().loaders };
   return {
     run: (script, keys, args, options = {}) => runScript(server, script, keys, args, options),
     ...(subscribe && { subscribe: acks ? acks.unproven(subscribe) : subscribe }),
@@ -193,7 +198,7 @@ export function parseStoreTiming(apiName: string, options: StoreTiming): ParsedT
   return parseTiming(apiName, options, parseAcks);
 }
 
-const KNOWN = ["timeoutMs", "retry", "acks", "clock"];
+const KNOWN_OPTIONS = ["timeoutMs", "retry", "acks", "clock"];
 
 /** `acksOf` parses the `acks` option. */
 export function parseTiming(apiName: string, options: StoreTiming, acksOf: typeof parseAcks): ParsedTiming {
@@ -202,7 +207,7 @@ export function parseTiming(apiName: string, options: StoreTiming, acksOf: typeo
     retry,
     acks,
     clock = systemClock,
-  } = checkKnown(options, KNOWN, `${apiName} option`);
+  } = checkKnown(options, KNOWN_OPTIONS, `${apiName} option`);
   checkClock(clock);
   checkMs("timeoutMs", timeoutMs, 1, MAX_TIMER_MS);
   return { timeoutMs, retry: parseRetryPolicy(retry), acks: acksOf(acks, timeoutMs), clock };

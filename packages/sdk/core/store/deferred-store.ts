@@ -8,15 +8,15 @@ export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
  * throws, the call rejects with that error and the next call tries again.
  */
 export function deferredStore(create: () => EndpointStore): Store {
-  let created: EndpointStore | undefined;
-  const store = () => {
-    created ??= create();
-    return created;
+  let instance: EndpointStore | undefined;
+  const getStore = () => {
+    instance ??= create();
+    return instance;
   };
   return {
-    run: async (...args) => await store().run(...args),
-    subscribe: async (...args) => await store().subscribe(...args),
-    scan: async (...args) => await store().scan(...args),
+    run: async (...args) => await getStore().run(...args),
+    subscribe: async (...args) => await getStore().subscribe(...args),
+    scan: async (...args) => await getStore().scan(...args),
     scriptsScan: true,
   };
 }

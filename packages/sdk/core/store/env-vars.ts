@@ -20,7 +20,7 @@ export const UPSTASH_VARIABLES: Credentials = {
   token: "UPSTASH_REDIS_REST_TOKEN",
 };
 const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_API_TOKEN" };
-const SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
+const UPSTASH_SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
 
 /**
  * Finds the database by checking these pairs of environment variables in order: Upstash's pair, Vercel's pair, Vercel's
@@ -33,16 +33,17 @@ const SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH
 export function findDatabase(variables: object): FoundCredentials | undefined {
   const upstash = readPair(variables, UPSTASH_VARIABLES);
   if (upstash) return upstash;
-  const other = readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables) ?? findShort(variables);
+  const fallback =
+    readPair(variables, VERCEL_VARIABLES) ?? findPrefixedCredentials(variables) ?? findShort(variables);
   // The CLI prefers `HOLDFAST_REDIS_URL` over these fallbacks, so both must point to the same database. Comparing hosts
   // works because Upstash serves TCP and REST from the same host.
-  const tcp = readVariable(variables, "HOLDFAST_REDIS_URL");
-  if (other && tcp && hostOf(tcp) !== hostOf(other.url))
+  const tcpUrl = readVariable(variables, "HOLDFAST_REDIS_URL");
+  if (fallback && tcpUrl && hostOf(tcpUrl) !== hostOf(fallback.url))
     throw invalid(
-      `HOLDFAST_REDIS_URL and ${other.names.url} point to different hosts, so this app and the CLI wouldn't ` +
+      `HOLDFAST_REDIS_URL and ${fallback.names.url} point to different hosts, so this app and the CLI wouldn't ` +
         "share locks. Remove HOLDFAST_REDIS_URL, or connect to that Redis with the store option.",
     );
-  return other;
+  return fallback;
 }
 
 function hostOf(url: string): string | undefined {
@@ -54,7 +55,7 @@ function hostOf(url: string): string | undefined {
 }
 
 /** Vercel prompts for a prefix when a user connects a database to a project. */
-function findPrefixed(variables: object): FoundCredentials | undefined {
+function findPrefixedCredentials(variables: object): FoundCredentials | undefined {
   const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
   const [url, ...others] = names;
   if (url === undefined) return undefined;
@@ -68,9 +69,9 @@ function findPrefixed(variables: object): FoundCredentials | undefined {
 
 /** Reads `UPSTASH_REDIS_URL` only if it's an HTTP URL with a token, because many apps store a TCP URL there. */
 export function findShort(variables: object): FoundCredentials | undefined {
-  const url = readVariable(variables, SHORT_VARIABLES.url);
-  const token = readVariable(variables, SHORT_VARIABLES.token);
-  return isHttpUrl(url) && token ? { url, token, names: SHORT_VARIABLES } : undefined;
+  const url = readVariable(variables, UPSTASH_SHORT_VARIABLES.url);
+  const token = readVariable(variables, UPSTASH_SHORT_VARIABLES.token);
+  return isHttpUrl(url) && token ? { url, token, names: UPSTASH_SHORT_VARIABLES } : undefined;
 }
 
 export function isHttpUrl(text: string): boolean {
@@ -87,8 +88,8 @@ export function readPair(variables: object, names: Credentials): FoundCredential
   const token = readVariable(variables, names.token);
   if (url && token) return { url, token, names };
   if (!url && !token) return undefined;
-  const [set, missing] = url ? [names.url, names.token] : [names.token, names.url];
-  throw invalid(`${set} is set, but ${missing} is not. Set both.`);
+  const [setName, missingName] = url ? [names.url, names.token] : [names.token, names.url];
+  throw invalid(`${setName} is set, but ${missingName} is not. Set both.`);
 }
 
 export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";

@@ -3,13 +3,14 @@ import { MIN_SECRET_LENGTH, safeErrorMessage, withExplanation } from "./redact.t
 import type { TryFailure } from "./retry.ts";
 
 /** Messages of a `TypeError` caused by a bug. `fetch` uses the same class for network failures. */
-const BUG =
+const BUG_MESSAGE_PATTERN =
   /\bis (not (a|an|defined|iterable)\b|undefined|null)|^(Cannot (read|set|convert|destructure)|can't access|Illegal invocation|Invalid |Failed to parse URL)/;
 
 /** Messages of network failures, for platforms and polyfills that do not use `TypeError`. */
-const NETWORK = /network|connection|socket|time.?out|abort|fetch failed|unable to connect|internal error/i;
+const NETWORK_MESSAGE_PATTERN =
+  /network|connection|socket|time.?out|abort|fetch failed|unable to connect|internal error/i;
 
-const SYSTEM_CODE = /^(E[A-Z_]+|UND_ERR_\w+)$/;
+const SYSTEM_CODE_PATTERN = /^(E[A-Z_]+|UND_ERR_\w+)$/;
 
 /** The parts of a request that must never appear in errors. */
 export interface Sent {
@@ -32,33 +33,40 @@ export function fetchFailure(error: unknown, sent: Sent): TryFailure {
 }
 
 /** Node's `fetch` couldn't reach the server, possibly because a proxy is required. */
-const UNREACHED = /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
+const UNREACHABLE_CODE_PATTERN =
+  /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
 /** Quotes the error and sets it as `cause`, unless it contains a request secret. */
-export function networkFailure(error: unknown, sent: Sent): TryFailure {
-  const cause = isError(error) && !containsSecret(error, sent) ? error : undefined;
+export function networkFailure(error: unknown, request: Sent): TryFailure {
+  const cause = isError(error) && !containsSecret(error, request) ? error : undefined;
   // The code cannot contain a secret, so it is always shown.
   const code = findCode((error as Error | undefined)?.cause);
   const advice =
-    UNREACHED.test(code) && ignoresProxy() ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1" : "";
-  const text = connectionFailed(code, cause, [sent.token, sent.body, sent.url ?? ""]);
+    UNREACHABLE_CODE_PATTERN.test(code) && ignoresProxy()
+      ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1"
+      : "";
+  const text = connectionFailedMessage(code, cause, [request.token, request.body, request.url ?? ""]);
   return { retry: "network", text: text + advice, cause };
 }
 
-export function connectionFailed(code: string, error: Error | undefined, sent: readonly string[]): string {
+export function connectionFailedMessage(
+  code: string,
+  error: Error | undefined,
+  sentValues: readonly string[],
+): string {
   const hasCode = /^[A-Z_]+$/.test(code);
   // Node's message is just "fetch failed". The details are in `cause`, which often repeats the code.
   const explanations = [error, error?.cause as Error | undefined]
-    .filter((one) => one?.message !== "fetch failed")
-    .map((one) => safeErrorMessage(one?.message, sent))
-    .filter((words) => words && !(hasCode && words.includes(code)));
+    .filter((candidate) => candidate?.message !== "fetch failed")
+    .map((candidate) => safeErrorMessage(candidate?.message, sentValues))
+    .filter((explanation) => explanation && !(hasCode && explanation.includes(code)));
   return withExplanation(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
 }
 
 export function containsSecret(error: unknown, { token, body }: Sent): boolean {
   const secrets = body.split(/[^\w-]+/).filter(isSecret);
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
-  return contains(error, secrets);
+  return containsDeep(error, secrets);
 }
 
 function ignoresProxy(): boolean {
@@ -81,8 +89,11 @@ export function isNetworkError(error: Error): boolean {
   // React and Next.js set this property on control-flow errors.
   if ("digest" in error) return false;
   // Compare by name because the error may come from another realm.
-  if (name === "TypeError") return !BUG.test(message);
-  return NETWORK.test(`${name} ${message}`) || [error, cause].some((one) => SYSTEM_CODE.test(findCode(one)));
+  if (name === "TypeError") return !BUG_MESSAGE_PATTERN.test(message);
+  return (
+    NETWORK_MESSAGE_PATTERN.test(`${name} ${message}`) ||
+    [error, cause].some((candidate) => SYSTEM_CODE_PATTERN.test(findCode(candidate)))
+  );
 }
 
 /**
@@ -94,14 +105,16 @@ function isSecret(word: string): boolean {
 }
 
 /** An error with more parts than this, such as one that references a socket, is assumed to contain a secret. */
-const MAX_PARTS = 500;
+const MAX_INSPECTED_VALUES = 500;
 
-function contains(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
+function containsDeep(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
   if (typeof value === "string") return secrets.some((secret) => value.includes(secret));
   if (typeof value !== "object" || value === null || seen.has(value)) return false;
   seen.add(value);
   const parts: unknown[] = [(value as Error).message];
   for (const name of Object.getOwnPropertyNames(value)) parts.push((value as Record<string, unknown>)[name]);
   if (value instanceof Headers) parts.push(...value.values());
-  return seen.size + parts.length > MAX_PARTS || parts.some((part) => contains(part, secrets, seen));
+  return (
+    seen.size + parts.length > MAX_INSPECTED_VALUES || parts.some((part) => containsDeep(part, secrets, seen))
+  );
 }

@@ -43,8 +43,8 @@ export async function fetchText(
     return { status: response.status, headers: response.headers, text: await response.text() };
   } catch (error) {
     const token = request.headers.authorization?.slice("Bearer ".length) ?? "";
-    const sent = { token, body: request.body, url };
-    return hasResponse ? networkFailure(error, sent) : fetchFailure(error, sent);
+    const sensitiveParts = { token, body: request.body, url };
+    return hasResponse ? networkFailure(error, sensitiveParts) : fetchFailure(error, sensitiveParts);
   }
 }
 
@@ -59,16 +59,16 @@ export function postRequest(
   body: string,
   signal: AbortSignal,
 ): PostRequest {
-  return { method: "POST", headers, body, signal, redirect: "manual", ...uncached() };
+  return { method: "POST", headers, body, signal, redirect: "manual", ...noCacheInit() };
 }
 
-let noStore: { cache?: RequestCache } | undefined;
+let memoizedCacheInit: { cache?: RequestCache } | undefined;
 
 /** Turns off the `fetch` cache of frameworks such as Next.js, unless the runtime would reject the option. */
-function uncached(): { cache?: RequestCache } {
+function noCacheInit(): { cache?: RequestCache } {
   // Check only once: in Node, the first access to `Request` is slow.
-  noStore ??= supportsNoStore() ? { cache: "no-store" } : {};
-  return noStore;
+  memoizedCacheInit ??= supportsNoStore() ? { cache: "no-store" } : {};
+  return memoizedCacheInit;
 }
 
 /** Some workerd versions have `Request.cache` but throw for "no-store", so the property alone proves nothing. */

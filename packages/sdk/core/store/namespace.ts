@@ -23,7 +23,7 @@ export interface Namespace {
 export function chooseNamespace(apiName: string, store: Store, input: string | undefined): Namespace {
   if (input !== undefined) return fixedNamespace(input);
   if (store.defaultNamespace) return dynamicNamespace(store.defaultNamespace);
-  warnOfUnusedVariable(apiName);
+  warnIfVariableIgnored(apiName);
   return fixedNamespace(DEFAULT_NAMESPACE);
 }
 
@@ -37,14 +37,14 @@ function dynamicNamespace(current: () => string): Namespace {
     current,
     bind(create) {
       let namespace = current();
-      let bound = create(namespace);
-      return new Proxy(bound, {
-        get(_first, member) {
+      let instance = create(namespace);
+      return new Proxy(instance, {
+        get(_target, member) {
           if (current() !== namespace) {
             namespace = current();
-            bound = create(namespace);
+            instance = create(namespace);
           }
-          return Reflect.get(bound, member);
+          return Reflect.get(instance, member);
         },
       });
     },
@@ -55,17 +55,17 @@ function dynamicNamespace(current: () => string): Namespace {
  * Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI does use that variable, so it would look in a different
  * namespace and miss this client's locks.
  */
-function warnOfUnusedVariable(apiName: string): void {
+function warnIfVariableIgnored(apiName: string): void {
   // Skip the check in Workers. It reads `process`, and loading that uses most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;
   const variable = readNamespaceVariable(processEnv());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
   const isClass = /^[A-Z]/.test(apiName);
-  const where = isClass
+  const advice = isClass
     ? `pass ${apiName} a createLocks({ store, namespace }) client`
     : "pass the namespace option";
   warnOnce(
     `${NAMESPACE_VARIABLE} is ignored because ${apiName}'s database is set in code. The namespace is ` +
-      `"${DEFAULT_NAMESPACE}". To set it, ${where}.`,
+      `"${DEFAULT_NAMESPACE}". To set it, ${advice}.`,
   );
 }

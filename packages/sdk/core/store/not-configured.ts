@@ -9,7 +9,7 @@ import {
 } from "../platform.ts";
 import { isHttpUrl, UPSTASH_VARIABLES } from "./env-vars.ts";
 
-const HOW_TO_SET: Readonly<Record<Platform, string>> = {
+const SETUP_ADVICE: Readonly<Record<Platform, string>> = {
   workers: "Set secrets with `npx wrangler secret put NAME`, or in .dev.vars for `wrangler dev`.",
   vercel:
     "Connect an Upstash database to this environment in the project's Storage tab, which sets KV_REST_API_URL and " +
@@ -27,7 +27,7 @@ const HOW_TO_SET: Readonly<Record<Platform, string>> = {
 };
 
 /** Example `store` functions for wrappers, which are created at module scope where `env` isn't available. */
-const STORE_FUNCTIONS: Readonly<Record<string, string>> = {
+const STORE_FUNCTION_EXAMPLES: Readonly<Record<string, string>> = {
   cloudflareCron: "(_, env) => durableObjectStore(env.HOLDFAST)",
   idempotent: "(_, env) => durableObjectStore(env.HOLDFAST)",
   idempotency: "(c) => durableObjectStore(c.env.HOLDFAST)",
@@ -35,13 +35,13 @@ const STORE_FUNCTIONS: Readonly<Record<string, string>> = {
 };
 
 function durableObjectAdvice(apiName: string): string {
-  const store = STORE_FUNCTIONS[apiName];
-  const how = store ? `, using a function: { store: ${store} }` : "";
-  return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${how}.`;
+  const example = STORE_FUNCTION_EXAMPLES[apiName];
+  const exampleHint = example ? `, using a function: { store: ${example} }` : "";
+  return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${exampleHint}.`;
 }
 
-export function notConfigured(problem: string): HoldfastError {
-  return invalid(`${problem} ${HOW_TO_SET[detectPlatform()]}`);
+export function notConfiguredError(problem: string): HoldfastError {
+  return invalid(`${problem} ${SETUP_ADVICE[detectPlatform()]}`);
 }
 
 /**
@@ -49,7 +49,7 @@ export function notConfigured(problem: string): HoldfastError {
  * @param env - Its `env` option, if any.
  */
 export function noDatabaseError(apiName: string, env: object | undefined): HoldfastError {
-  if (hasObjectBinding(env))
+  if (hasDurableObjectBinding(env))
     return invalid(`${apiName} found no database, only a HOLDFAST binding. ${durableObjectAdvice(apiName)}`);
   if (env === undefined && detectPlatform() === "deno" && !hasProcess())
     return invalid(
@@ -60,12 +60,12 @@ export function noDatabaseError(apiName: string, env: object | undefined): Holdf
     env === undefined &&
       detectPlatform() === "workers" &&
       `Pass the Worker's variables: ${apiName}({ env }). ${durableObjectAdvice(apiName)}`,
-    describeOthers(env ?? processEnv()),
+    describeUnusedVariable(env ?? processEnv()),
   ];
-  return notConfigured(sentences.filter(Boolean).join(" "));
+  return notConfiguredError(sentences.filter(Boolean).join(" "));
 }
 
-function hasObjectBinding(env: { readonly HOLDFAST?: unknown } | undefined): boolean {
+function hasDurableObjectBinding(env: { readonly HOLDFAST?: unknown } | undefined): boolean {
   try {
     return typeof env?.HOLDFAST === "object";
   } catch {
@@ -75,19 +75,19 @@ function hasObjectBinding(env: { readonly HOLDFAST?: unknown } | undefined): boo
 }
 
 /** Explains how to use an environment variable that the user may have expected Holdfast to read. */
-function describeOthers(variables: object): string | undefined {
+function describeUnusedVariable(variables: object): string | undefined {
   const names = variableNames(variables);
-  const addresses = names.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
-  const rest =
+  const urlVariables = names.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
+  const restVariable =
     names.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name)) ??
-    addresses.find((name) => isHttpUrl(readVariable(variables, name)));
-  if (rest === "UPSTASH_REDIS_URL") return `To use ${rest}, also set UPSTASH_REDIS_TOKEN.`;
-  if (rest) return `To use ${rest}, pass restStore({ url, token }) as the store option.`;
+    urlVariables.find((name) => isHttpUrl(readVariable(variables, name)));
+  if (restVariable === "UPSTASH_REDIS_URL") return `To use ${restVariable}, also set UPSTASH_REDIS_TOKEN.`;
+  if (restVariable) return `To use ${restVariable}, pass restStore({ url, token }) as the store option.`;
   if (names.includes("HOLDFAST_URL"))
     return "To use the lock service at HOLDFAST_URL, call createClient from holdfast/client.";
-  const [tcp] = addresses;
+  const [tcpVariable] = urlVariables;
   // Workers don't keep connections between requests, so a TCP client wouldn't help.
-  if (tcp && detectPlatform() !== "workers")
-    return `To use ${tcp}, pass ioredisStore(client) or nodeRedisStore(client) from holdfast/redis as the store option.`;
+  if (tcpVariable && detectPlatform() !== "workers")
+    return `To use ${tcpVariable}, pass ioredisStore(client) or nodeRedisStore(client) from holdfast/redis as the store option.`;
   return undefined;
 }

@@ -1,5 +1,5 @@
 import { perRequest } from "../request-scope.ts";
-import { UPSTASH } from "./credentials.ts";
+import { UPSTASH_URL_PATTERN } from "./credentials.ts";
 import { postRequest } from "./http-request.ts";
 import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
@@ -35,7 +35,9 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
         else if (data.startsWith(`subscribe,${channel},`)) ready();
       };
       if (response.ok && response.body) await readEventStream(response.body, onData, signal);
-      return !UPSTASH.test(url) && (await offersNoStreams(response)) ? NoStreamsError : undefined;
+      return !UPSTASH_URL_PATTERN.test(url) && (await lacksStreamSupport(response))
+        ? NoStreamsError
+        : undefined;
     } finally {
       streams.delete(signal);
     }
@@ -46,7 +48,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
  * Recognizes the responses of self-hosted servers without `/subscribe`. Any other failure may be temporary, so it says
  * nothing about what the server offers.
  */
-async function offersNoStreams(response: Response): Promise<boolean> {
+async function lacksStreamSupport(response: Response): Promise<boolean> {
   // upstashdis runs SUBSCRIBE as a plain command.
   if (response.ok) return /json/.test(response.headers.get("content-type") ?? "");
   const { error } = (await response.json().catch(() => ({}))) as { error?: string };
@@ -73,7 +75,7 @@ function decodeRow(row: unknown): CommandReply | undefined {
 }
 
 /** Maximum length of an event stream line. Notifications are far shorter. */
-const MAX_LINE = 1_048_576;
+const MAX_LINE_LENGTH = 1_048_576;
 
 /**
  * Calls `onData` for each `data:` line of a Server-Sent Events body until it ends or breaks, or `signal` aborts.
@@ -87,7 +89,7 @@ export function readEventStream(
   const onLines = (lines: readonly string[]) => {
     for (const line of lines) if (line.startsWith("data: ")) onData(line.slice(6));
   };
-  return readLines(body, MAX_LINE, onLines, signal);
+  return readLines(body, MAX_LINE_LENGTH, onLines, signal);
 }
 
 /**
@@ -106,13 +108,13 @@ export async function readLines(
   // open, which keeps the process alive.
   signal.addEventListener("abort", () => void reader.cancel().catch(() => {}), { once: true });
   const decoder = new TextDecoder();
-  let rest = "";
+  let partialLine = "";
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
-    const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);
-    rest = lines.pop() ?? "";
-    if (rest.length > maxLength) throw new Error("an event is too long");
+    const lines = (partialLine + decoder.decode(value, { stream: true })).split(/\r?\n/);
+    partialLine = lines.pop() ?? "";
+    if (partialLine.length > maxLength) throw new Error("an event is too long");
     onLines(lines);
   }
 }

@@ -8,14 +8,14 @@ import {
   parseStoreTiming,
   type StoreTiming,
   scanBy,
-  storeOver,
+  storeFromTransport,
   type Transport,
 } from "./create-store.ts";
 import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./http-request.ts";
-import { noDatabaseError, notConfigured } from "./not-configured.ts";
+import { noDatabaseError, notConfiguredError } from "./not-configured.ts";
 import { withExplanation, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
@@ -59,11 +59,11 @@ export function restStore(options: RestStoreOptions = {}): Store {
   return createRestStore("restStore", options);
 }
 
-const KNOWN = ["url", "token", "env", "fetch", "timeoutMs", "retry", "acks", "clock"];
+const KNOWN_OPTIONS = ["url", "token", "env", "fetch", "timeoutMs", "retry", "acks", "clock"];
 
 /** Like `restStore`, for a client's default store. `apiName` is the public function that was called. */
 export function createRestStore(apiName: string, options: RestStoreOptions): Store {
-  const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN, "restStore option");
+  const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN_OPTIONS, "restStore option");
   if (fetch !== undefined && typeof fetch !== "function")
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
@@ -78,10 +78,10 @@ export function createRestStore(apiName: string, options: RestStoreOptions): Sto
   const input = { url: trimOption("url", url), token: trimOption("token", token) };
   const href = input.url && checkUrl(input.url, UPSTASH_VARIABLES.url);
   const bearer = checkToken(input.token, UPSTASH_VARIABLES.token);
-  if (href && bearer) return { ...storeAt(href, bearer, fetch, timing), reportsRetries: true };
+  if (href && bearer) return { ...createEndpointStore(href, bearer, fetch, timing), reportsRetries: true };
   const missing = href ? "token" : "url";
   return deferredStore(() => {
-    throw notConfigured(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
+    throw notConfiguredError(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
   });
 }
 
@@ -98,12 +98,12 @@ function storeFromEnv(
   const variables = () => env ?? processEnv();
   let namespace: string | undefined;
   const store = deferredStore(() => {
-    const found = findDatabase(variables());
-    if (!found) throw noDatabaseError(apiName, env);
-    const url = checkUrl(found.url, found.names.url);
-    const token = checkToken(found.token, found.names.token);
+    const credentials = findDatabase(variables());
+    if (!credentials) throw noDatabaseError(apiName, env);
+    const url = checkUrl(credentials.url, credentials.names.url);
+    const token = checkToken(credentials.token, credentials.names.token);
     namespace = readNamespace(variables());
-    return storeAt(url, token, fetch, timing);
+    return createEndpointStore(url, token, fetch, timing);
   });
   return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(variables()) };
 }
@@ -114,13 +114,13 @@ function trimOption(name: string, value: unknown): string {
   return value.trim();
 }
 
-function storeAt(
+function createEndpointStore(
   url: string,
   token: string,
-  ownFetch: typeof globalThis.fetch | undefined,
+  customFetch: typeof globalThis.fetch | undefined,
   timing: ParsedTiming,
 ): EndpointStore {
-  const fetch = ownFetch ?? platformFetch;
+  const fetch = customFetch ?? platformFetch;
   const { host, pathname } = new URL(url);
   const hasPath = pathname !== "/";
   const headers = {
@@ -131,31 +131,35 @@ function storeAt(
   };
   const transport: Transport = {
     async send(commands, signal) {
-      const [single, ...others] = commands;
+      const [firstCommand, ...others] = commands;
       const pipelined = others.length > 0;
-      const request = postRequest({ ...headers }, JSON.stringify(pipelined ? commands : single), signal());
+      const request = postRequest(
+        { ...headers },
+        JSON.stringify(pipelined ? commands : firstCommand),
+        signal(),
+      );
       const response = await fetchText(fetch, pipelined ? joinUrl(url, "pipeline") : url, request);
       if ("retry" in response) return [response];
       headers["upstash-sync-token"] =
         response.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
-      return decode(response, timing.clock, commands, token, hasPath);
+      return decodeResponse(response, timing.clock, commands, token, hasPath);
     },
     host,
     opensConnections: true,
     listen: restListen(fetch, url, token),
     // Stores with the same URL normally share traits. Don't share them with a custom `fetch`, which may route the URL
     // to a different server.
-    traits: ownFetch ? {} : traitsOf(url),
+    traits: customFetch ? {} : traitsOf(url),
     scan: scanBy,
   };
   // The cast is safe because the transport implements `listen` and `scan`.
-  return storeOver(transport, timing) as EndpointStore;
+  return storeFromTransport(transport, timing) as EndpointStore;
 }
 
 /** Upstash returns these errors when it parses a URL path as the start of the command. */
-const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of arguments|failed to parse)/i;
+const PATH_AS_COMMAND_ERROR = /^ERR (unknown command (?!.?eval)|wrong number of arguments|failed to parse)/i;
 
-function decode(
+function decodeResponse(
   { status, headers, text }: Answer,
   clock: Clock,
   commands: readonly (readonly string[])[],
@@ -165,16 +169,16 @@ function decode(
   const decoded = restReplies(parseJson(text), commands.length);
   const replies = decoded && withoutToken(decoded, token);
   const [first] = replies ?? [];
-  const line = first && "error" in first ? first.error : "";
-  if (replies && line && isQuotaError(line)) return replies;
-  const isStopped = isStoppedError(line);
+  const errorLine = first && "error" in first ? first.error : "";
+  if (replies && errorLine && isQuotaError(errorLine)) return replies;
+  const isStopped = isStoppedError(errorLine);
   // Quote the body only if it's a REST protocol error. Any other body could be a proxy page that echoes the request.
-  const isQuoted = isStopped || (line !== "" && status < 500);
-  const blocked = replies ? "" : cloudflareError(text);
+  const shouldQuote = isStopped || (errorLine !== "" && status < 500);
+  const cloudflareMessage = replies ? "" : cloudflareError(text);
   const describe = () =>
     withExplanation(
-      `HTTP ${status}${isQuoted ? ` (${safeServerMessage(line, [token, ...commands.flat()])})` : ""}`,
-      blocked,
+      `HTTP ${status}${shouldQuote ? ` (${safeServerMessage(errorLine, [token, ...commands.flat()])})` : ""}`,
+      cloudflareMessage,
     );
   if (status === 429 || status >= 500 || isStopped)
     return [
@@ -189,7 +193,7 @@ function decode(
   if (status === 401 || status === 403)
     throw new HoldfastError("unauthorized", `the store returned ${describe()}: check the REST token.`);
 
-  if (hasPath && PATH_AS_COMMAND.test(line))
+  if (hasPath && PATH_AS_COMMAND_ERROR.test(errorLine))
     throw new HoldfastError(
       "refused",
       "the store takes the path of the URL for a command: remove everything after the host.",
@@ -199,7 +203,7 @@ function decode(
     return [{ retry: "network", text: "the response wasn't a valid Redis REST reply", isOutage: false }];
   throw new HoldfastError(
     "refused",
-    `the store returned HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,
+    `the store returned HTTP ${status}: ${cloudflareMessage || "check that the URL is a Redis REST endpoint"}.`,
   );
 }
 

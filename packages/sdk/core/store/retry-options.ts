@@ -1,6 +1,6 @@
 import { MAX_TIMER_MS, tryTimeoutMs } from "../clock.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate.ts";
-import { LAST_TRY_MS, type Schedule } from "./retry-schedule.ts";
+import { LAST_TRY_RESERVE_MS, type RetrySchedule } from "./retry-schedule.ts";
 import type { RunOptions } from "./store.ts";
 
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
@@ -44,20 +44,24 @@ export function parseRetryPolicy(policy: RetryPolicy = {}): Required<RetryPolicy
  * A request's deadline is the end of the caller's wait or the time allowed for a response, whichever is later. A
  * waiting caller gets one final attempt after that. `budgetMs` (such as the remaining lease time) is never exceeded.
  */
-export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, options: RunOptions): Schedule {
+export function createRetrySchedule(
+  policy: Required<RetryPolicy>,
+  timeoutMs: number,
+  options: RunOptions,
+): RetrySchedule {
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs, attemptMs: firstTryMs = timeoutMs } = options;
   const canRetry = policy.retries > 0;
-  const callerMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_REPLY_MS, timeoutMs);
-  const hasLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_MS;
-  const lastTryMs = hasLastTry ? LAST_TRY_MS : 0;
+  const retryWindowMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_REPLY_MS, timeoutMs);
+  const hasLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_RESERVE_MS;
+  const lastTryMs = hasLastTry ? LAST_TRY_RESERVE_MS : 0;
   return {
     retries: policy.retries,
     minDelayMs: policy.minDelayMs,
     maxDelayMs: policy.maxDelayMs,
-    deadlineMs: Math.min(callerMs + lastTryMs, budgetMs),
+    deadlineMs: Math.min(retryWindowMs + lastTryMs, budgetMs),
     lastTryMs,
     // Leave time to retry a lost request.
-    firstTryMs: canRetry ? Math.min(firstTryMs, tryTimeoutMs(callerMs)) : firstTryMs,
+    firstTryMs: canRetry ? Math.min(firstTryMs, tryTimeoutMs(retryWindowMs)) : firstTryMs,
     maxTryMs: timeoutMs,
     spread: options.spread,
   };
@@ -65,7 +69,7 @@ export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, opt
 
 /** How long to keep retrying this failure, even beyond the policy's retry count. */
 export function waitsUntilMs(
-  { retries, maxTryMs, spread }: Schedule,
+  { retries, maxTryMs, spread }: RetrySchedule,
   { patienceMs }: RunOptions,
   failure: { readonly retry: string; readonly otherwise?: unknown },
 ): number {

@@ -8,18 +8,18 @@ import type { RunOptions } from "./store.ts";
 // Timeouts and delays double, but never cut into the time reserved for the final attempt.
 
 /** Time reserved for the final attempt: one slow round trip. */
-export const LAST_TRY_MS = 500;
+export const LAST_TRY_RESERVE_MS = 500;
 
 /** Minimum delay once the policy's retries are exhausted. Shorter delays would flood the server during a long wait. */
 const MIN_RETRY_DELAY_MS = 50;
 
-export interface BackOff {
+export interface BackoffRange {
   readonly minDelayMs: number;
   readonly maxDelayMs: number;
 }
 
 /** A request's timing, derived from store and caller options in `retry-options.ts`. */
-export interface Schedule extends BackOff {
+export interface RetrySchedule extends BackoffRange {
   readonly deadlineMs: number;
   /** Time reserved before the deadline for a final attempt, or 0. */
   readonly lastTryMs: number;
@@ -31,13 +31,13 @@ export interface Schedule extends BackOff {
 }
 
 /** Reserves time for a final attempt without extending the deadline. */
-export function withLastTry(schedule: Schedule): Schedule {
-  const hasRoom = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_MS;
-  return hasRoom ? { ...schedule, lastTryMs: LAST_TRY_MS } : schedule;
+export function withLastTry(schedule: RetrySchedule): RetrySchedule {
+  const hasRoom = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_RESERVE_MS;
+  return hasRoom ? { ...schedule, lastTryMs: LAST_TRY_RESERVE_MS } : schedule;
 }
 
 /** Timeout for an attempt sent at `atMs`. It grows with each attempt to accommodate slow servers. */
-export function tryLimitMs(schedule: Schedule, attempt: number, atMs: number): number {
+export function attemptTimeoutMs(schedule: RetrySchedule, attempt: number, atMs: number): number {
   const { deadlineMs, lastTryMs, firstTryMs, maxTryMs } = schedule;
   const lastTryAtMs = deadlineMs - lastTryMs;
   const endMs = atMs < lastTryAtMs ? lastTryAtMs : deadlineMs;
@@ -56,25 +56,31 @@ export interface FailedTry {
 }
 
 /** Delay before the next attempt, or `undefined` to stop retrying. `random` is between 0 and 1. */
-export function retryDelayMs(schedule: Schedule, failed: FailedTry, random: number): number | undefined {
-  const { attempt, sentAtMs, failedAtMs, waitsUntilMs, retryAfterMs } = failed;
+export function retryDelayMs(
+  schedule: RetrySchedule,
+  failedTry: FailedTry,
+  random: number,
+): number | undefined {
+  const { attempt, sentAtMs, failedAtMs, waitsUntilMs, retryAfterMs } = failedTry;
   const hasRetries = attempt <= schedule.retries;
-  const isAwaited = (retryAfterMs > 0 ? failedAtMs + retryAfterMs : sentAtMs) < waitsUntilMs;
-  if (!hasRetries && !isAwaited) return undefined;
+  const isCallerWaiting = (retryAfterMs > 0 ? failedAtMs + retryAfterMs : sentAtMs) < waitsUntilMs;
+  if (!hasRetries && !isCallerWaiting) return undefined;
 
   const defaultMs = Math.max(
-    jitteredMs(attempt, schedule, random),
+    jitteredDelayMs(attempt, schedule, random),
     hasRetries ? 0 : MIN_RETRY_DELAY_MS,
-    isAwaited ? spreadPauseMs(schedule, failed) : 0,
+    isCallerWaiting ? spreadDelayMs(schedule, failedTry) : 0,
   );
   const lastTryAtMs = Math.min(waitsUntilMs, schedule.deadlineMs - schedule.lastTryMs);
-  const longestMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : defaultMs;
-  const delayMs = Math.max(Math.min(defaultMs, longestMs), retryAfterMs);
-  return failedAtMs + delayMs < schedule.deadlineMs && delayMs <= maxPauseMs(schedule) ? delayMs : undefined;
+  const delayCapMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : defaultMs;
+  const delayMs = Math.max(Math.min(defaultMs, delayCapMs), retryAfterMs);
+  return failedAtMs + delayMs < schedule.deadlineMs && delayMs <= maxAllowedDelayMs(schedule)
+    ? delayMs
+    : undefined;
 }
 
 /** Retry delays grow geometrically over `spread.overMs`, so a brief fault still causes only a brief delay. */
-function spreadPauseMs({ spread }: Schedule, { attempt, sentAtMs, failedAtMs }: FailedTry): number {
+function spreadDelayMs({ spread }: RetrySchedule, { attempt, sentAtMs, failedAtMs }: FailedTry): number {
   if (!spread || attempt >= spread.tries) return 0;
   const fromMs = Math.max(sentAtMs, 1);
   const factor = (spread.overMs / fromMs) ** (1 / (spread.tries - attempt));
@@ -82,15 +88,15 @@ function spreadPauseMs({ spread }: Schedule, { attempt, sentAtMs, failedAtMs }: 
 }
 
 /** The longest acceptable retry delay. It's finite even without a deadline, because a server could request months. */
-function maxPauseMs({ deadlineMs, maxTryMs, maxDelayMs }: Schedule): number {
+function maxAllowedDelayMs({ deadlineMs, maxTryMs, maxDelayMs }: RetrySchedule): number {
   return Number.isFinite(deadlineMs) ? deadlineMs : Math.max(maxTryMs, maxDelayMs);
 }
 
-export function exponentialMs(failures: number, { minDelayMs, maxDelayMs }: BackOff): number {
+export function exponentialDelayMs(failures: number, { minDelayMs, maxDelayMs }: BackoffRange): number {
   return Math.min(minDelayMs * 2 ** Math.min(failures - 1, 31), maxDelayMs);
 }
 
 /** "Equal jitter" (AWS Architecture Blog, 2015) prevents clients from retrying in lockstep. */
-export function jitteredMs(failures: number, backOff: BackOff, random: number): number {
-  return exponentialMs(failures, backOff) * (0.5 + random / 2);
+export function jitteredDelayMs(failures: number, backoff: BackoffRange, random: number): number {
+  return exponentialDelayMs(failures, backoff) * (0.5 + random / 2);
 }

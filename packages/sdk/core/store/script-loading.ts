@@ -1,5 +1,5 @@
 /** Maps each script digest to a promise that resolves when the call loading it finishes. */
-export type Loaders = Map<string, Promise<true>>;
+export type PendingLoads = Map<string, Promise<true>>;
 
 /** Waits for another call to finish. Returns `undefined` on timeout. */
 type WaitFor = (loader: Promise<true>) => Promise<true | undefined>;
@@ -9,26 +9,26 @@ type WaitFor = (loader: Promise<true>) => Promise<true | undefined>;
  * source, wasting a Worker's limit of 50 requests.
  */
 export class ScriptLoading {
-  readonly #loaders: Loaders;
+  readonly #loaders: PendingLoads;
   readonly #digest: string;
   readonly #waitFor: WaitFor;
   /** Set once this call has become the loader. */
-  #own: { readonly ended: Promise<true>; end(): void } | undefined;
+  #ownLoad: { readonly ended: Promise<true>; end(): void } | undefined;
   /** The loader that this call timed out waiting for. */
-  #overdue: Promise<true> | undefined;
+  #timedOutLoader: Promise<true> | undefined;
   #hasSeenNoScript = false;
 
-  constructor(loaders: Loaders, digest: string, waitFor: WaitFor) {
+  constructor(loaders: PendingLoads, digest: string, waitFor: WaitFor) {
     this.#loaders = loaders;
     this.#digest = digest;
     this.#waitFor = waitFor;
   }
 
   /** Use before the first request. */
-  follow(): Promise<unknown> | undefined {
+  waitOrBecomeLoader(): Promise<unknown> | undefined {
     const loader = this.#otherLoader();
-    if (loader) return this.#hasEndedInTime(loader);
-    this.#lead();
+    if (loader) return this.#waitForLoader(loader);
+    this.#becomeLoader();
     return undefined;
   }
 
@@ -41,33 +41,33 @@ export class ScriptLoading {
     if (this.#hasSeenNoScript) return true;
     this.#hasSeenNoScript = true;
     for (let loader = this.#otherLoader(); loader; loader = this.#otherLoader())
-      if (await this.#hasEndedInTime(loader)) return false;
-    this.#lead();
+      if (await this.#waitForLoader(loader)) return false;
+    this.#becomeLoader();
     return true;
   }
 
   end(): void {
-    if (this.#loaders.get(this.#digest) === this.#own?.ended) this.#loaders.delete(this.#digest);
-    this.#own?.end();
+    if (this.#loaders.get(this.#digest) === this.#ownLoad?.ended) this.#loaders.delete(this.#digest);
+    this.#ownLoad?.end();
   }
 
   #otherLoader(): Promise<true> | undefined {
     const loader = this.#loaders.get(this.#digest);
-    return loader === this.#own?.ended || loader === this.#overdue ? undefined : loader;
+    return loader === this.#ownLoad?.ended || loader === this.#timedOutLoader ? undefined : loader;
   }
 
-  async #hasEndedInTime(loader: Promise<true>): Promise<boolean> {
+  async #waitForLoader(loader: Promise<true>): Promise<boolean> {
     if (await this.#waitFor(loader)) return true;
-    this.#overdue = loader;
+    this.#timedOutLoader = loader;
     return false;
   }
 
-  #lead(): void {
+  #becomeLoader(): void {
     let end = () => {};
     const ended = new Promise<true>((resolve) => {
       end = () => resolve(true);
     });
-    this.#own ??= { ended, end };
-    this.#loaders.set(this.#digest, this.#own.ended);
+    this.#ownLoad ??= { ended, end };
+    this.#loaders.set(this.#digest, this.#ownLoad.ended);
   }
 }

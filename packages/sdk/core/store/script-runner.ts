@@ -2,24 +2,24 @@ import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
 import type { Acks } from "./acks.ts";
 import type { NextCommand, Replies } from "./replies.ts";
-import { type Loaders, ScriptLoading } from "./script-loading.ts";
+import { type PendingLoads, ScriptLoading } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
-import { excludeStall, runningMs } from "./stall-time.ts";
+import { activeElapsedMs, excludeStall } from "./stall-time.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 
 export interface ScriptServer {
   readonly clock: Clock;
-  /** Sends commands, measuring time limits from `started`. */
+  /** Sends commands, measuring time limits from `startedAt`. */
   request(
     command: readonly string[],
     options: RunOptions,
-    started: Instant,
+    startedAt: Instant,
     next: NextCommand | undefined,
   ): Promise<Replies>;
   readonly traits: ServerTraits;
   readonly acks: Acks | undefined;
-  readonly loaders: () => Loaders;
+  readonly loaders: () => PendingLoads;
 }
 
 /**
@@ -30,7 +30,7 @@ export const REFUSES_KEY_LOCKING: RegExp =
   /unexpected flag in script shebang|unknown flag given|error compiling script/i;
 
 /** Upstash's error for a key missing from KEYS, even if it shares a hash tag with a declared key. */
-const REFUSES_KEY = /dynamic keys are not allowed/i;
+const UNDECLARED_KEY_ERROR = /dynamic keys are not allowed/i;
 
 /** Limits the wait for another call to load a script, since that call may never get a response. */
 const MAX_LOAD_WAIT_MS = 1000;
@@ -43,12 +43,15 @@ export async function runScript(
   options: RunOptions,
 ): Promise<Reply> {
   const { clock, request, traits, acks } = server;
-  const started = instant(clock);
+  const startedAt = instant(clock);
   const loading = new ScriptLoading(server.loaders(), script.digest, async (loader) => {
-    const atMs = runningMs(clock, started);
-    const limitMs = Math.min(((options.budgetMs ?? Number.POSITIVE_INFINITY) - atMs) / 2, MAX_LOAD_WAIT_MS);
+    const waitStartMs = activeElapsedMs(clock, startedAt);
+    const limitMs = Math.min(
+      ((options.budgetMs ?? Number.POSITIVE_INFINITY) - waitStartMs) / 2,
+      MAX_LOAD_WAIT_MS,
+    );
     const hasEnded = await raceTimeout(clock, limitMs, loader, options.signal, options.background);
-    excludeStall(clock, started, atMs + limitMs);
+    excludeStall(clock, startedAt, waitStartMs + limitMs);
     return hasEnded;
   });
   const isLoaded = () => traits.loaded?.has(script.digest) === true;
@@ -56,36 +59,42 @@ export async function runScript(
     const ack =
       script.acknowledged &&
       acks &&
-      (await acks.begin((command, next) => request(command, options, started, next), traits));
+      (await acks.begin((command, next) => request(command, options, startedAt, next), traits));
     const sendOptions = script.isBuiltIn ? options : { ...options, mayReturnQueued: true };
-    const send = (verb: string, text: string) =>
-      request([verb, text, String(keys.length), ...keys, ...args], sendOptions, started, ack?.command);
+    const send = (commandName: string, digestOrSource: string) =>
+      request(
+        [commandName, digestOrSource, String(keys.length), ...keys, ...args],
+        sendOptions,
+        startedAt,
+        ack?.command,
+      );
 
-    const following = isLoaded() ? undefined : loading.follow();
-    if (following) await following;
+    const pendingLoad = isLoaded() ? undefined : loading.waitOrBecomeLoader();
+    if (pendingLoad) await pendingLoad;
     for (;;) {
       const wasLoaded = isLoaded();
-      const locksKeys = mayLockKeys(traits, script);
-      let [reply, next] = await send("EVALSHA", locksKeys ? script.keyLockingDigest : script.digest);
+      const usesKeyLocking = mayLockKeys(traits, script);
+      let [reply, ackReply] = await send("EVALSHA", usesKeyLocking ? script.keyLockingDigest : script.digest);
       if ("error" in reply && reply.error.includes("NOSCRIPT")) {
         // Another call loaded the script while this request was in flight.
         if (isLoaded() && !wasLoaded) continue;
         // If the server lost one script, it lost them all.
         if (isLoaded()) traits.loaded?.clear();
         if (!(await loading.mustSendSource())) continue;
-        [reply, next] = await send("EVAL", locksKeys ? KEY_LOCKING + script.source : script.source);
+        [reply, ackReply] = await send("EVAL", usesKeyLocking ? KEY_LOCKING + script.source : script.source);
       }
       if (!("error" in reply)) {
         traits.loaded ??= new Set();
         traits.loaded.add(script.digest);
-        ack?.check(next, script.acknowledged?.(reply.result, args) === true, options);
+        ack?.check(ackReply, script.acknowledged?.(reply.result, args) === true, options);
         return reply.result;
       }
-      if (!locksKeys || !recordKeyLockingRejection(traits, script, reply.error))
+      if (!usesKeyLocking || !recordKeyLockingRejection(traits, script, reply.error))
         throw serverError(script.name, reply.error, [...keys, ...args]);
       // The loop now resends the script without key locking. If the server rejected a key, the script already ran up to
       // that key, so report the resend as a retry.
-      if (REFUSES_KEY.test(reply.error)) options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
+      if (UNDECLARED_KEY_ERROR.test(reply.error))
+        options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
     }
   } catch (error) {
     throw recaptureStack(error, options);
@@ -100,7 +109,7 @@ function mayLockKeys(traits: ServerTraits, script: Script): boolean {
 
 /** Returns true if `error` means that the server rejected key locking. */
 function recordKeyLockingRejection(traits: ServerTraits, script: Script, error: string): boolean {
-  if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
+  if (UNDECLARED_KEY_ERROR.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;
   else return false;
   return true;

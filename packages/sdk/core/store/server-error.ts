@@ -10,12 +10,12 @@ import { redact } from "./redact.ts";
 import { isQueued, type Replies, type SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
-interface Rule {
+interface ErrorRule {
   /**
    * Matches the start of the server's error. The match is copied into our error messages, so it must not include
    * anything the caller sent.
    */
-  readonly beginning: RegExp;
+  readonly pattern: RegExp;
   readonly code: ErrorCode;
   readonly reason?: RefusalReason;
   /** How to fix it. If omitted, the error reports the missing permission. */
@@ -29,108 +29,108 @@ interface Rule {
 }
 
 /** Despite the wording, Upstash sends this when it has stopped the database, and then rejects every command. */
-const STOPPED = /^Your database has been temporarily rate-limited/;
+const DATABASE_STOPPED_PATTERN = /^Your database has been temporarily rate-limited/;
 
 /**
  * The first matching rule wins. Redis checks its role, memory, disk, and replicas before a script's first write, so
  * those errors mean nothing was written.
  */
-const RULES: readonly Rule[] = [
+const ERROR_RULES: readonly ErrorRule[] = [
   {
-    beginning: /^(LOADING|BUSY|TRYAGAIN|CLUSTERDOWN|MASTERDOWN)\b/,
+    pattern: /^(LOADING|BUSY|TRYAGAIN|CLUSTERDOWN|MASTERDOWN)\b/,
     code: "unavailable",
     advice: "the database is busy or loading",
     retry: "busy",
   },
   {
     // From upstashdis. Requiring a port ensures that `safeServerMessage` stops before the address.
-    beginning: /^dial tcp(?= \S+:\d)/,
+    pattern: /^dial tcp(?= \S+:\d)/,
     code: "unavailable",
     advice: "the REST server can't reach Redis",
     retry: "busy",
   },
   {
-    beginning: STOPPED,
+    pattern: DATABASE_STOPPED_PATTERN,
     code: "unavailable",
     advice: "Upstash has stopped the database; check its plan and budget",
     retry: "busy",
   },
   {
-    beginning: /^execution timed out/,
+    pattern: /^execution timed out/,
     code: "unavailable",
     advice: "the database aborted it",
     retry: "busy",
   },
   {
-    beginning: /^READONLY/,
+    pattern: /^READONLY/,
     code: "refused",
     reason: "read-only",
     advice: "this is a read-only replica; use the primary's URL",
     retry: "busy",
   },
-  { beginning: /^(The user executing|ACL failure)/, code: "unauthorized", retry: "status" },
-  { beginning: /^NOPERM/, code: "unauthorized" },
+  { pattern: /^(The user executing|ACL failure)/, code: "unauthorized", retry: "status" },
+  { pattern: /^NOPERM/, code: "unauthorized" },
   {
-    beginning: /^(NOAUTH|WRONGPASS|Unauthorized)/,
+    pattern: /^(NOAUTH|WRONGPASS|Unauthorized)/,
     code: "unauthorized",
     advice: "check the token or password",
   },
   {
-    beginning: /^WRONGTYPE/,
+    pattern: /^WRONGTYPE/,
     code: "kind-mismatch",
     advice: "the Redis key holds another data type; choose another name or namespace",
   },
   {
-    beginning: /^OOM/,
+    pattern: /^OOM/,
     code: "refused",
     reason: "out-of-memory",
     advice: "the database is out of memory; free some or raise its limit",
   },
   {
-    beginning: /^DB capacity quota/,
+    pattern: /^DB capacity quota/,
     code: "refused",
     reason: "quota",
     advice: "your plan's storage is full; delete data or upgrade",
     retry: "status",
   },
   {
-    beginning: /^max (\w+ )?(requests?|bandwidth) limit/,
+    pattern: /^max (\w+ )?(requests?|bandwidth) limit/,
     code: "refused",
     reason: "quota",
     advice: "your plan's quota is exhausted; upgrade or wait for it to reset",
   },
   {
-    beginning: /^This database has (reached current Fixed plan|been suspended for exceeding)/,
+    pattern: /^This database has (reached current Fixed plan|been suspended for exceeding)/,
     code: "refused",
     reason: "quota",
     advice: "change the plan or raise its budget",
   },
   {
-    beginning: /^max (request|single record) size/,
+    pattern: /^max (request|single record) size/,
     code: "refused",
     reason: "too-large",
     advice: "the request or its reply is too large for the database; send or read less",
   },
   {
-    beginning: /^NOREPLICAS/,
+    pattern: /^NOREPLICAS/,
     code: "refused",
     reason: "read-only",
     advice: "too few replicas to accept writes",
   },
   {
-    beginning: /^MISCONF/,
+    pattern: /^MISCONF/,
     code: "refused",
     reason: "read-only",
     advice: "the database cannot persist writes",
   },
-  { beginning: /^CROSSSLOT/, code: "refused", advice: "its keys must share a hash tag, like {invoice:42}" },
+  { pattern: /^CROSSSLOT/, code: "refused", advice: "its keys must share a hash tag, like {invoice:42}" },
   {
-    beginning: /^Dynamic keys/,
+    pattern: /^Dynamic keys/,
     code: "refused",
     advice: "turn off Lua Strict Key Locking for this database",
   },
   {
-    beginning:
+    pattern:
       /^(NOSCRIPT|unknown (redis )?command|command is not|(unexpected|unknown) flag|error compiling|syntax error|write commands)/i,
     code: "refused",
     advice: "check that the server is Redis 6.2 or newer and allows EVAL",
@@ -141,18 +141,18 @@ const RULES: readonly Rule[] = [
  * Matches two prefixes: the generic ERR code, and the text that Redis 6.2 and Upstash add when a command fails inside a
  * script.
  */
-const WRAPPING = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
+const ERROR_PREFIX_PATTERN = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
-function classify(line: string): (Rule & { readonly match: string; readonly rest: string }) | undefined {
-  const bare = line.replace(WRAPPING, "");
-  for (const rule of RULES) {
-    const found = rule.beginning.exec(bare);
-    if (found) return { ...rule, match: found[0], rest: bare.slice(found[0].length) };
+function classify(line: string): (ErrorRule & { readonly match: string; readonly rest: string }) | undefined {
+  const unprefixed = line.replace(ERROR_PREFIX_PATTERN, "");
+  for (const rule of ERROR_RULES) {
+    const match = rule.pattern.exec(unprefixed);
+    if (match) return { ...rule, match: match[0], rest: unprefixed.slice(match[0].length) };
   }
   return undefined;
 }
 
-export function findRetryReason(line: string): Rule["retry"] {
+export function findRetryReason(line: string): ErrorRule["retry"] {
   const rule = classify(line);
   // An unknown error may have stopped the script partway through, so retry to let it finish.
   return rule ? rule.retry : "status";
@@ -174,10 +174,10 @@ export function isQuotaError(line: string): boolean {
 
 /** Upstash doesn't document the HTTP status of this error, and may omit its `ERR` code. */
 export function isStoppedError(line: string): boolean {
-  return classify(line)?.beginning === STOPPED;
+  return classify(line)?.pattern === DATABASE_STOPPED_PATTERN;
 }
 
-export function refusesAllCommands(line: string): boolean {
+export function rejectsAllCommands(line: string): boolean {
   const rule = classify(line);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
 }
@@ -204,14 +204,14 @@ export function combineOutcomes(
 }
 
 /** Names the denied command, but omits key and channel names, which may be confidential. */
-function missingPermission(line: string): string {
+function describeMissingPermission(line: string): string {
   const [, name, kind = "command"] =
     /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
   return `the token or user isn't allowed to use ${(kind === "command" && name) || `a ${kind}`}; grant full access, or use the ACL in docs/guides/stores.md`;
 }
 
 /** A plain word or number, excluding words that introduce a secret. */
-const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,:;!?]*$/i;
+const PLAIN_WORD_PATTERN = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,:;!?]*$/i;
 
 /**
  * Returns the start of a server error, stopping before the first word that isn't plain prose. If the error comes from a
@@ -219,12 +219,12 @@ const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,
  */
 export function safeServerMessage(line: string, sent: readonly string[]): string {
   const words = redact(line, sent).split(" ");
-  const end = words.findIndex((word) => !SENTENCE_WORD.test(word));
+  const end = words.findIndex((word) => !PLAIN_WORD_PATTERN.test(word));
   return (end < 0 ? words : [...words.slice(0, end), "…"]).join(" ");
 }
 
 /** Masks URLs with credentials but keeps the details needed to debug an unknown error, such as line numbers. */
-function withoutLogin(line: string): string {
+function maskUrlCredentials(line: string): string {
   return line.replace(/\S+/g, (word) => (word.includes("://") && word.includes("@") ? "…" : word));
 }
 
@@ -234,23 +234,23 @@ function withoutLogin(line: string): string {
  * @param sent - The command's keys and arguments, to redact from the server's message. Omit it to leave that message out.
  */
 export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
-  const failed = `the script "${script}" failed`;
+  const failurePrefix = `the script "${script}" failed`;
   const rule = classify(line);
   if (!rule) {
-    const text = sent && redact(withoutLogin(line.trim()), sent);
-    const what = text ? `the server said "${text}"` : "unknown error";
+    const text = sent && redact(maskUrlCredentials(line.trim()), sent);
+    const detail = text ? `the server said "${text}"` : "unknown error";
     return new HoldfastError(
       "unavailable",
-      `${failed} (${what}): check the database with npx holdfast doctor.`,
+      `${failurePrefix} (${detail}): check the database with npx holdfast doctor.`,
     );
   }
   const { match, rest, code, reason, advice, retry } = rule;
   // Put only the server's error code in the parentheses, as in "(NOPERM)". Other copies of this package match on that
   // text.
-  const words = sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
+  const serverQuote = sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
   const message = advice
-    ? `${failed} (${match}): ${advice}.${words}`
-    : `${failed} (NOPERM): ${missingPermission(line)}.`;
+    ? `${failurePrefix} (${match}): ${advice}.${serverQuote}`
+    : `${failurePrefix} (NOPERM): ${describeMissingPermission(line)}.`;
   if (/LOADING|DOWN|dial|rate-limited/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // The script may have written data. That includes `too-large`, because Upstash uses the same error for an oversized

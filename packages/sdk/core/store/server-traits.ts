@@ -1,4 +1,4 @@
-import { UPSTASH } from "./credentials.ts";
+import { UPSTASH_URL_PATTERN } from "./credentials.ts";
 
 /** A server's known capabilities and state. Stores on one server can share this. */
 export interface ServerTraits {
@@ -14,7 +14,7 @@ export interface ServerTraits {
   joined?: boolean;
 }
 
-const known = new Map<string, ServerTraits>();
+const traitsByUrl = new Map<string, ServerTraits>();
 
 /**
  * Returns a server's traits, shared by all stores in this process that use the platform's `fetch`. If each request
@@ -25,7 +25,7 @@ const known = new Map<string, ServerTraits>();
 export function traitsOf(url: string): ServerTraits {
   // Upstash always counts as `joined`: its WAIT covers the writes of all connections, so it doesn't matter which
   // connection runs a command.
-  const traits = known.get(url) ?? { joined: UPSTASH.test(url) };
-  known.set(url, traits);
+  const traits = traitsByUrl.get(url) ?? { joined: UPSTASH_URL_PATTERN.test(url) };
+  traitsByUrl.set(url, traits);
   return traits;
 }

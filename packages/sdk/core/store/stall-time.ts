@@ -5,24 +5,25 @@ import { isWorkerd } from "../request-scope.ts";
 // expire in real time.
 
 /** A timer that fires more than this late indicates a blocked thread or frozen process. */
-const LATE_MS = 100;
+const STALL_THRESHOLD_MS = 100;
 
 /**
  * Time that doesn't count against each call's deadline. The key is the call's start time, because all of a call's
  * requests share one deadline.
  */
-const uncounted = new WeakMap<Instant, number>();
+const stalledMsByCall = new WeakMap<Instant, number>();
 
-export function runningMs(clock: Clock, started: Instant): number {
-  return elapsedMs(clock, started) - (uncounted.get(started) ?? 0);
+export function activeElapsedMs(clock: Clock, startedAt: Instant): number {
+  return elapsedMs(clock, startedAt) - (stalledMsByCall.get(startedAt) ?? 0);
 }
 
 /**
- * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `LATE_MS` late, the process was
+ * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `STALL_THRESHOLD_MS` late, the process was
  * stalled, so the extra time doesn't count against the deadline.
  */
-export function excludeStall(clock: Clock, started: Instant, dueMs: number): void {
-  if (runningMs(clock, started) - dueMs > LATE_MS) uncounted.set(started, elapsedMs(clock, started) - dueMs);
+export function excludeStall(clock: Clock, startedAt: Instant, dueMs: number): void {
+  if (activeElapsedMs(clock, startedAt) - dueMs > STALL_THRESHOLD_MS)
+    stalledMsByCall.set(startedAt, elapsedMs(clock, startedAt) - dueMs);
 }
 
 /** How long to wait for an aborted request to settle, since `fetch` may never do so. */
@@ -40,19 +41,19 @@ const ABORT_WAIT_MS = 50;
  */
 export async function wasClockBehind(
   clock: Clock,
-  aborted: Promise<unknown>,
+  abortedRequest: Promise<unknown>,
   background: boolean | undefined,
 ): Promise<boolean> {
   const before = clock.now();
   // Avoid `clock`, whose timers may be unreliable.
-  const hasEnded = await raceTimeout(
+  const settled = await raceTimeout(
     systemClock,
     ABORT_WAIT_MS,
-    Promise.allSettled([aborted]),
+    Promise.allSettled([abortedRequest]),
     undefined,
     background,
   );
-  return hasEnded !== undefined && clock.now() - before > ABORT_WAIT_MS / 2;
+  return settled !== undefined && clock.now() - before > ABORT_WAIT_MS / 2;
 }
 
 /** Whether this looks like a Worker's clock, where `performance.now()` equals `Date.now()`. */

@@ -14,7 +14,7 @@ export interface StoreOption {
   readonly env?: object;
 }
 
-export const STORE_OPTION: readonly string[] = ["store", "env"];
+export const STORE_OPTION_NAMES: readonly string[] = ["store", "env"];
 
 /**
  * `apiName` is the public function that was called.
@@ -23,11 +23,11 @@ export const STORE_OPTION: readonly string[] = ["store", "env"];
  * environment might specify an unintended database, where locks wouldn't exclude anyone.
  */
 export function chooseStore(apiName: string, options: StoreOption): Store {
-  const needs = `${apiName} needs a store: { store: restStore({ url, token }) }`;
-  if (!isOptions(options)) throw wrongClient(needs, options);
+  const requirement = `${apiName} needs a store: { store: restStore({ url, token }) }`;
+  if (!isOptions(options)) throw wrongClient(requirement, options);
   const { store, env } = options;
   if (!("store" in options)) return createRestStore(apiName, env === undefined ? {} : { env });
-  if (typeof store?.run !== "function") throw wrongClient(needs, store);
+  if (typeof store?.run !== "function") throw wrongClient(requirement, store);
   if (env !== undefined)
     throw invalid(`${apiName} takes "store" or "env", not both: "env" configures the default store.`);
   return store;

@@ -24,7 +24,7 @@ export class NoStreamsError extends HoldfastError {
   static override readonly kind: string = "NoStreamsError";
 }
 
-export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
+export function createSubscribe(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
   return (channel, onMessage, signal) =>
     new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason);
@@ -38,8 +38,8 @@ export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Su
         unsubscribe();
         controller.abort();
         close();
-        const Failure = outcome === NoStreamsError ? NoStreamsError : HoldfastError;
-        reject(new Failure("unavailable", "the lock store did not accept the subscription."));
+        const ErrorClass = outcome === NoStreamsError ? NoStreamsError : HoldfastError;
+        reject(new ErrorClass("unavailable", "the lock store did not accept the subscription."));
       };
       const timer = clock.setTimeout(end, timeoutMs);
       const unsubscribe = onAbort(signal, end);

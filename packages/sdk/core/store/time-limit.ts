@@ -12,21 +12,21 @@ import type { RunOptions } from "./store.ts";
 const WORKER_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**
- * Runs one attempt, returning a timeout after `limitMs` even if `work` ignores its signal. Results that arrive after
+ * Runs one attempt, returning a timeout after `limitMs` even if `attempt` ignores its signal. Results that arrive after
  * the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
- * @param work - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
+ * @param attempt - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,
   limitMs: number,
   { signal, background }: RunOptions,
-  work: (signal: () => AbortSignal) => Promise<T>,
+  attempt: (signal: () => AbortSignal) => Promise<T>,
 ): Promise<T | TryFailure> {
   signal?.throwIfAborted();
   let controller: AbortController | undefined;
   let isStopped = false;
-  const pending = work(() => {
+  const pending = attempt(() => {
     controller ??= new AbortController();
     if (isStopped) controller.abort();
     return controller.signal;
@@ -43,6 +43,6 @@ export async function withTimeLimit<T extends object>(
   if (result) return result;
   const hint = unitHint(limitMs) || (isWorkerd() ? WORKER_HINT : "");
   const timeout: TryFailure = { retry: "timeout", text: `timed out after ${Math.round(limitMs)} ms${hint}` };
-  const wasBehind = isWorkerClock(clock) && (await wasClockBehind(clock, pending, background));
-  return wasBehind ? { ...timeout, wasClockBehind: true } : timeout;
+  const isClockStale = isWorkerClock(clock) && (await wasClockBehind(clock, pending, background));
+  return isClockStale ? { ...timeout, wasClockBehind: true } : timeout;
 }

@@ -1,6 +1,6 @@
 import type { RunDetails } from "../../runs/commands/replies.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../runs/commands/task-commands.ts";
-import { listedForMs } from "../schedule/retention.ts";
+import { listingRetentionMs } from "../schedule/retention.ts";
 
 export type Occurrence = Extract<Task, { job: string }>;
 
@@ -23,7 +23,7 @@ export function beginArguments(request: BeginAsk): (string | number)[] {
     request.id,
     ...[request.held, request.ends.running, request.ends.busy].map(Number),
     task.occurrence,
-    listedForMs(request),
+    listingRetentionMs(request),
     request.missedAfterMs ?? 0,
   ];
 }

@@ -8,7 +8,7 @@ import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { taskKeys } from "../../runs/commands/keys.ts";
 import { decodeBegin, isUnlisted } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
-import { listedForMs } from "../schedule/retention.ts";
+import { listingRetentionMs } from "../schedule/retention.ts";
 import { beginArguments, finishArguments } from "./arguments.ts";
 import { createJobList } from "./job-list.ts";
 import {
@@ -28,17 +28,17 @@ export function supportsCombinedJobs(store: Store): boolean {
 /** Job commands that piggyback on acquiring and releasing the lock. Check `supportsCombinedJobs` first. */
 export function combinedJobCommands(store: Store, namespace: string, emit: Emit): CombinedJobCommands {
   if ("carriedJobCommands" in store) {
-    const own = (store as CombinedJobStore).carriedJobCommands(store, namespace);
+    const nativeCommands = (store as CombinedJobStore).carriedJobCommands(store, namespace);
     return {
-      ...own,
-      acquireAndBegin: (request, ...acquire) =>
-        own.acquireAndBegin({ ...request, listedMs: listedForMs(request) }, ...acquire),
+      ...nativeCommands,
+      acquireAndBegin: (request, ...acquireArgs) =>
+        nativeCommands.acquireAndBegin({ ...request, listedMs: listingRetentionMs(request) }, ...acquireArgs),
     };
   }
   const scripts = workScripts(store, namespace, emit);
-  const list = createJobList(store, namespace);
+  const jobList = createJobList(store, namespace);
   return {
-    async acquireAndBegin(request, ...acquire) {
+    async acquireAndBegin(request, ...acquireArgs) {
       const args = [
         ...beginArguments({ ...request, fence: 0, round: 1, held: false }),
         Number(request.wouldQueue),
@@ -46,7 +46,7 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
       const keys = taskKeys(namespace, request.task);
       const { lock, work } = await scripts.acquire(
         { script: acquireAndBeginJobScript, keys, args },
-        ...acquire,
+        ...acquireArgs,
       );
       return { lock, work: { ...decodeBegin(work), ...(isUnlisted(work) && { isUnlisted: true }) } };
     },
@@ -55,7 +55,7 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
       const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
       const reply = decodeFinishWithRelease(await scripts.release(work, lease, claim, options));
       // Don't pass `options`. They're meant for the release, and would retry this write for the rest of the lease.
-      await list.recordEnd(request, {});
+      await jobList.recordEnd(request, {});
       return reply;
     },
     withdrawStart: ({ task, id, keepForMs, lockAtMostForMs }, options) =>
@@ -66,6 +66,6 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
         [id, keepForMs, lockAtMostForMs],
         options,
       ),
-    listJob: list.recordStart,
+    listJob: jobList.recordStart,
   };
 }

@@ -14,11 +14,11 @@ import {
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
-import { listedForMs } from "../schedule/retention.ts";
+import { listingRetentionMs } from "../schedule/retention.ts";
 import { beginArguments, finishArguments } from "./arguments.ts";
 import { createJobList, jobExists } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
-import { createReader, type Reader } from "./job-reader.ts";
+import { createJobReader, type JobReader } from "./job-reader.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**
@@ -27,30 +27,31 @@ import { beginScript, finishScript, removeJobScript, reopenScript } from "./scri
  */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {
-    const own = store.cronCommands(store, namespace, locks);
+    const nativeCommands = store.cronCommands(store, namespace, locks);
     return {
-      ...own,
-      begin: (request, options) => own.begin({ ...request, listedMs: listedForMs(request) }, options),
+      ...nativeCommands,
+      begin: (request, options) =>
+        nativeCommands.begin({ ...request, listedMs: listingRetentionMs(request) }, options),
     };
   }
 
-  const reader = createReader(store, namespace, locks);
-  const list = createJobList(store, namespace);
+  const reader = createJobReader(store, namespace, locks);
+  const jobList = createJobList(store, namespace);
 
   return {
     async begin(request, options) {
       const keys = taskKeys(namespace, request.task);
       const reply = await sendScript(store, beginScript, keys, beginArguments(request), options);
-      const begun = decodeBegin(reply);
-      if (isUnlisted(reply)) await list.recordStart(request, options);
-      return begun;
+      const beginReply = decodeBegin(reply);
+      if (isUnlisted(reply)) await jobList.recordStart(request, options);
+      return beginReply;
     },
     async finish(request, options) {
       const keys = taskKeys(namespace, request.task);
       const reply = decodeFinish(
         await sendScript(store, finishScript, keys, finishArguments(request), options),
       );
-      await list.recordEnd(request, options);
+      await jobList.recordEnd(request, options);
       return reply;
     },
     async look(request, options) {
@@ -58,18 +59,18 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       return { now, records: found.map((task) => task?.record ?? null) };
     },
     async history({ job, limit }, options) {
-      const [found] = await readJobs(reader, [job], limit, options);
-      if (!found || found.unknown) throw newerFormatError();
-      return toHistory(found);
+      const [foundJob] = await readJobs(reader, [job], limit, options);
+      if (!foundJob || foundJob.unknown) throw newerFormatError();
+      return toHistory(foundJob);
     },
     async jobs({ prefix, cursor, limit }, options) {
-      const { names, cursor: next } = await list.page(prefix, cursor, options);
+      const { names, cursor: nextCursor } = await jobList.page(prefix, cursor, options);
       const jobs = await readJobs(reader, names, limit, options);
       const removedJobs = jobs.filter((job) => !jobExists(job)).map(({ job }) => job);
-      const shown = jobs.filter(jobExists);
+      const existingJobs = jobs.filter(jobExists);
       return {
-        jobs: shown.map((found) => ({ job: found.job, ...toHistory(found) })),
-        cursor: await list.remove(removedJobs, next, options),
+        jobs: existingJobs.map((foundJob) => ({ job: foundJob.job, ...toHistory(foundJob) })),
+        cursor: await jobList.remove(removedJobs, nextCursor, options),
       };
     },
     reopen: async ({ force, ...task }, options) => reopen(reader, store, namespace, { task, force }, options),
@@ -97,11 +98,11 @@ export async function reopenTask(
   checkNamespace(namespace);
   if (isCronStore(store))
     return store.cronCommands(store, namespace, undefined).reopen({ ...task, force }, options);
-  return reopen(createReader(store, namespace, undefined), store, namespace, { task, force }, options);
+  return reopen(createJobReader(store, namespace, undefined), store, namespace, { task, force }, options);
 }
 
 async function reopen(
-  reader: Reader,
+  reader: JobReader,
   store: Store,
   namespace: string,
   { task, force }: { readonly task: Task; readonly force: boolean },
@@ -109,8 +110,8 @@ async function reopen(
 ): Promise<Reopened> {
   // If a run's process is killed, the run stays recorded as running until its deadline. Only the lock shows that the
   // run has ended, so read the task through `reader`, which also checks the lock.
-  const [found] = (await reader.tasks([task], false, options)).found;
-  const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
+  const [foundTask] = (await reader.tasks([task], false, options)).found;
+  const abandonedId = foundTask?.record.state === "abandoned" ? foundTask.runId : "";
   return decodeReopen(
     await sendScript(store, reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
   );

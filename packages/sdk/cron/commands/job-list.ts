@@ -1,40 +1,40 @@
-import { decodeTexts } from "../../core/commands/replies.ts";
+import { decodeStrings } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
 import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
 import type { FoundJob } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
-import { listedForMs } from "../schedule/retention.ts";
+import { listingRetentionMs } from "../schedule/retention.ts";
 import type { Occurrence } from "./arguments.ts";
-import { createReader } from "./job-reader.ts";
+import { createJobReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
 /** After a run adds its job to the job list, later runs skip that write for this long. See lib/start.lua. */
-const LISTED_FOR_MS = 1_800_000;
+const RELIST_INTERVAL_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const WRITE_TIMEOUT_MS = 2000;
-const FAILURES_KEPT_MS = 86_400_000;
+const FAILURES_TTL_MS = 86_400_000;
 /**
  * Fits about 200 failures. If more occur between two reads of `failuresKey`, the lock service reads all jobs instead.
  */
 const MAX_FAILURES_BYTES = 8000;
 
-export function findNewFailures(before: string, now: string): string[] {
-  const known = new Set(before.split("\n"));
-  const added = now.split("\n").filter((line) => line !== "" && !known.has(line));
-  return [...new Set(added.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
+export function findNewFailures(previousLog: string, currentLog: string): string[] {
+  const knownLines = new Set(previousLog.split("\n"));
+  const newLines = currentLog.split("\n").filter((line) => line !== "" && !knownLines.has(line));
+  return [...new Set(newLines.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
 }
 
 /** Whether so many failures were recorded between two reads that the earliest may have been dropped. */
-export function mayHaveMissedFailures(before: string, now: string): boolean {
-  const [latestKnown = ""] = before.split("\n", 1);
-  if (latestKnown !== "" && now.includes(latestKnown)) return false;
+export function mayHaveMissedFailures(previousLog: string, currentLog: string): boolean {
+  const [latestKnownLine = ""] = previousLog.split("\n", 1);
+  if (latestKnownLine !== "" && currentLog.includes(latestKnownLine)) return false;
   // Treat a list over half the limit as possibly full. Only whole lines are kept, so a full list can be shorter than
   // the limit.
-  return new TextEncoder().encode(now).length > MAX_FAILURES_BYTES / 2;
+  return new TextEncoder().encode(currentLog).length > MAX_FAILURES_BYTES / 2;
 }
 
 /** For jobs in a newer format, only the name is known. */
@@ -48,46 +48,50 @@ export function createJobList(store: Store, namespace: string) {
    * Errors are ignored because runs don't depend on the list, read-only tokens can't write it, and the next call
    * repairs it.
    */
-  async function write(action: string, ms: number, values: readonly string[], options: RunOptions) {
+  async function write(action: string, ttlMs: number, values: readonly string[], options: RunOptions) {
     if (values.length === 0) return [];
-    return sendScript(store, updateListScript, keys, [action, ms, ...values], options).then(
-      decodeTexts,
+    return sendScript(store, updateListScript, keys, [action, ttlMs, ...values], options).then(
+      decodeStrings,
       () => undefined,
     );
   }
   async function dropExpired(names: readonly string[], options: RunOptions): Promise<void> {
-    const found = await createReader(store, namespace, undefined).jobs(names, 1, options);
+    const foundJobs = await createJobReader(store, namespace, undefined).jobs(names, 1, options);
     await write(
       "drop",
       0,
-      found.filter((job) => !jobExists(job)).map(({ job }) => job),
+      foundJobs.filter((job) => !jobExists(job)).map(({ job }) => job),
       options,
     );
   }
   const readList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
-    const [scanned = "", ...names] = decodeTexts(
+    const [scanned = "", ...names] = decodeStrings(
       await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
     return { scanned, names };
   };
-  /** @param ms How long to keep the jobs listed. */
-  async function add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
+  /** @param ttlMs How long to keep the jobs listed. */
+  async function add(jobs: readonly string[], ttlMs: number, options: RunOptions): Promise<void> {
     const addOptions = { ...options, budgetMs: WRITE_TIMEOUT_MS };
-    const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, addOptions);
-    await dropExpired(toCheck ?? [], addOptions).catch(() => {});
+    const possiblyExpired = await write("add", ttlMs + RELIST_INTERVAL_MS, jobs, addOptions);
+    await dropExpired(possiblyExpired ?? [], addOptions).catch(() => {});
   }
 
   return {
     add,
     recordStart(request: BeginAsk, options: RunOptions): Promise<void> {
       const { job } = request.task as Occurrence;
-      return add([job], Math.max(request.keepForMs, request.lockAtMostForMs, listedForMs(request)), options);
+      return add(
+        [job],
+        Math.max(request.keepForMs, request.lockAtMostForMs, listingRetentionMs(request)),
+        options,
+      );
     },
     /** Errors are ignored because the failure is already stored and will be found later anyway. */
     async recordEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
       if (state !== "failed") return;
       const { job } = task as Occurrence;
-      const args = [`${fence}.${round} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
+      const args = [`${fence}.${round} ${encodeName(job)}`, FAILURES_TTL_MS, MAX_FAILURES_BYTES];
       await sendScript(store, noteFailureScript, [failuresKey(namespace)], args, {
         ...options,
         budgetMs: WRITE_TIMEOUT_MS,
@@ -105,7 +109,7 @@ export function createJobList(store: Store, namespace: string) {
     /** Returns a page of names and the next cursor, which is "0" after the last page. */
     async page(prefix: string, cursor: string, options: RunOptions) {
       const names: string[] = [];
-      let from = cursor;
+      let scanCursor = cursor;
       if (cursor === "0" || cursor.startsWith(".")) {
         const offset = Number(cursor.slice(1));
         const page = await readList(prefix, offset, NAMES_PER_PAGE, options);
@@ -113,12 +117,12 @@ export function createJobList(store: Store, namespace: string) {
           return { names: page.names, cursor: `.${offset + NAMES_PER_PAGE}` };
         if (page.scanned === "0") return { names: page.names, cursor: "0" };
         names.push(...page.names);
-        from = page.scanned || "0";
+        scanCursor = page.scanned || "0";
       }
-      const more = await scanLegacyJobs(store, namespace, readList, write, from, options);
+      const legacyPage = await scanLegacyJobs(store, namespace, readList, write, scanCursor, options);
       return {
-        names: [...names, ...more.names.filter((name) => name.startsWith(prefix))],
-        cursor: more.cursor,
+        names: [...names, ...legacyPage.names.filter((name) => name.startsWith(prefix))],
+        cursor: legacyPage.cursor,
       };
     },
   };

@@ -4,7 +4,7 @@ import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
 import { createJobList } from "./job-list.ts";
-import { createReader } from "./job-reader.ts";
+import { createJobReader } from "./job-reader.ts";
 
 /**
  * Lets the lock service list jobs and read them by name as separate steps, so the service decides when to scan.
@@ -12,7 +12,7 @@ import { createReader } from "./job-reader.ts";
  * @param locks - The runs' locks, if they're in a different store.
  */
 export function createJobOverview(store: Store, namespace: string, locks?: InspectsLocks) {
-  const reader = createReader(store, namespace, locks);
+  const reader = createJobReader(store, namespace, locks);
   return {
     list: createJobList(store, namespace),
     read: (names: readonly string[], limit: number, options: RunOptions) =>
@@ -22,23 +22,25 @@ export function createJobOverview(store: Store, namespace: string, locks?: Inspe
 
 /** Returns each job with its latest `limit` runs, plus its latest non-skipped run and latest finished run. */
 export async function readJobs(
-  reader: ReturnType<typeof createReader>,
+  reader: ReturnType<typeof createJobReader>,
   names: readonly string[],
   limit: number,
   options: RunOptions,
 ): Promise<FoundJob[]> {
-  const latest = await reader.jobs(names, limit, options);
+  const recentJobs = await reader.jobs(names, limit, options);
   // During a long run, skipped deliveries can push that run and the previous one out of the latest `limit` entries.
   // Read the full history to find them: the long run still determines the job's status, and the previous one may have
   // crashed.
-  const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
-  const hiddenNames = hidden.map(({ job }) => job);
-  const fullHistories = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
-  return latest.map((job) => {
-    const all = fullHistories[hidden.indexOf(job)]?.runs ?? [];
-    const wanted = [all.find(hasBegun), all.find(hasEnded)];
-    const older = all.filter((run) => wanted.includes(run) && !job.runs.some(({ id }) => id === run.id));
-    return { ...job, runs: [...job.runs, ...older] };
+  const truncatedJobs = recentJobs.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
+  const truncatedNames = truncatedJobs.map(({ job }) => job);
+  const fullHistories = await reader.jobs(truncatedNames, TASK_LIMITS.runs.max, options);
+  return recentJobs.map((job) => {
+    const allRuns = fullHistories[truncatedJobs.indexOf(job)]?.runs ?? [];
+    const requiredRuns = [allRuns.find(hasBegun), allRuns.find(hasEnded)];
+    const olderRuns = allRuns.filter(
+      (run) => requiredRuns.includes(run) && !job.runs.some(({ id }) => id === run.id),
+    );
+    return { ...job, runs: [...job.runs, ...olderRuns] };
   });
 }
 

@@ -14,29 +14,33 @@ import { historyScript } from "./scripts.generated.ts";
 /** Long-running scripts get killed, and each job costs three commands. */
 const JOBS_PER_SCRIPT = 15;
 
-export interface Reader {
+export interface JobReader {
   readonly tasks: ReadTasks;
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
 }
 
-export function createReader(store: Store, namespace: string, locks: InspectsLocks | undefined): Reader {
+export function createJobReader(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+): JobReader {
   const inBatches = createBatcher(store, namespace);
   const readTasks = createTaskReader(store, namespace, locks);
   return {
     tasks: readTasks,
     async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
-      const found = await inBatches(jobs, JOBS_PER_SCRIPT, jobLock, async (batch) => {
+      const foundJobs = await inBatches(jobs, JOBS_PER_SCRIPT, jobLock, async (batch) => {
         const keys = batch.flatMap((job) => jobKeys(namespace, job));
         return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), batch);
       });
-      const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
-      if (running.length === 0) return found;
-      const { found: tasks } = await readTasks(running, false, options);
-      const known = new Map(running.map((run, i) => [run, tasks[i] ?? null]));
-      return found.map((job) => {
-        const runs = job.runs.flatMap((run) => reconcile(run, known.get(run)));
-        const successes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
-        const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successes) || null;
+      const runningRuns = foundJobs.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
+      if (runningRuns.length === 0) return foundJobs;
+      const { found: tasks } = await readTasks(runningRuns, false, options);
+      const taskByRun = new Map(runningRuns.map((run, i) => [run, tasks[i] ?? null]));
+      return foundJobs.map((job) => {
+        const runs = job.runs.flatMap((run) => reconcile(run, taskByRun.get(run)));
+        const successTimes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
+        const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successTimes) || null;
         return { ...job, runs, lastSucceededAt };
       });
     },

@@ -10,7 +10,7 @@ const SCANS_PER_PAGE = 10;
 const KEYS_PER_SCAN = 1000;
 const NAMES_PER_WRITE = 100;
 /** How long the progress or completion of a scan is remembered. */
-const SCANNED_MS = 30 * 86_400_000;
+const SCAN_PROGRESS_TTL_MS = 30 * 86_400_000;
 
 type ReadList = (
   prefix: string,
@@ -21,7 +21,7 @@ type ReadList = (
 
 type WriteList = (
   action: string,
-  ms: number,
+  ttlMs: number,
   values: readonly string[],
   options: RunOptions,
 ) => Promise<unknown>;
@@ -32,29 +32,30 @@ export async function scanLegacyJobs(
   namespace: string,
   readList: ReadList,
   write: WriteList,
-  from: string,
+  startCursor: string,
   options: RunOptions,
 ): Promise<{ readonly names: readonly string[]; readonly cursor: string }> {
-  const found = new Set<string>();
-  let cursor = from;
+  const foundJobs = new Set<string>();
+  let cursor = startCursor;
   for (let scans = 0; scans < SCANS_PER_PAGE; scans++) {
-    const [next = "0", ...jobs] = await scanKeys(
+    const [nextCursor = "0", ...keys] = await scanKeys(
       store,
       cursor,
       jobPattern(namespace),
       KEYS_PER_SCAN,
       options,
     );
-    for (const key of jobs) found.add(parseJobKey(namespace, key));
-    cursor = next;
+    for (const key of keys) foundJobs.add(parseJobKey(namespace, key));
+    cursor = nextCursor;
     if (cursor === "0") break;
   }
-  if (found.size > 0) for (const name of (await readList("", 0, -1, options)).names) found.delete(name);
-  const names = [...found];
+  if (foundJobs.size > 0)
+    for (const name of (await readList("", 0, -1, options)).names) foundJobs.delete(name);
+  const names = [...foundJobs];
   for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
     await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
   // Save the scan's progress, unless the whole database fit in this one page. A database that small is rescanned every
   // time, which keeps the list exact.
-  if (from !== "0" || cursor !== "0") await write("scanned", SCANNED_MS, [cursor], options);
+  if (startCursor !== "0" || cursor !== "0") await write("scanned", SCAN_PROGRESS_TTL_MS, [cursor], options);
   return { names, cursor };
 }

@@ -17,16 +17,23 @@ import { jobCommands } from "./job-commands.ts";
  */
 export function storeCommands(store: Store, namespace?: string, locks?: InspectsLocks): CronCommands {
   checkKeepsValues("storeCommands", store);
-  return chooseNamespace("storeCommands", store, namespace).bind((name) => commandsIn(store, name, locks));
+  return chooseNamespace("storeCommands", store, namespace).bind((name) =>
+    createNamespacedCommands(store, name, locks),
+  );
 }
 
-function commandsIn(store: Store, namespace: string, locks: InspectsLocks | undefined): CronCommands {
-  const forKeys = keyCommands(store, namespace, locks);
-  const forJobs = jobCommands(store, namespace, locks);
-  const commandsFor = (tasks: readonly Task[]) => (tasks.some((task) => "once" in task) ? forKeys : forJobs);
+function createNamespacedCommands(
+  store: Store,
+  namespace: string,
+  locks: InspectsLocks | undefined,
+): CronCommands {
+  const onceKeyCommands = keyCommands(store, namespace, locks);
+  const cronJobCommands = jobCommands(store, namespace, locks);
+  const commandsFor = (tasks: readonly Task[]) =>
+    tasks.some((task) => "once" in task) ? onceKeyCommands : cronJobCommands;
   return {
-    ...forKeys,
-    ...forJobs,
+    ...onceKeyCommands,
+    ...cronJobCommands,
     begin: async (request, options) => commandsFor([request.task]).begin(request, options),
     finish: async (request, options) => commandsFor([request.task]).finish(request, options),
     look: async (request, options) => commandsFor(request.tasks).look(request, options),

@@ -3,7 +3,7 @@ import type { RunOptions } from "../../core/index.ts";
 import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined-requests.ts";
 import type { Plan } from "../../runs/attempt/plan.ts";
 import { attemptFields, type Finish } from "../../runs/attempt/record.ts";
-import { type Began, unknownStateError } from "../../runs/attempt/start.ts";
+import { type BeganResult, unknownStateError } from "../../runs/attempt/start.ts";
 import type { ArrivalReply, CombinedJobCommands } from "../../runs/commands/combined-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import type { Context, OwnDatabase } from "../../runs/context.ts";
@@ -20,12 +20,12 @@ export function combinedRequests(
   commands: CombinedJobCommands,
   plan: Plan,
 ): JobRequests {
-  const separate = separateRequests(context, plan);
+  const fallbackRequests = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
-  if (plan.params.lock === "task" && !hasOneSlot(database.store)) return separate;
+  if (plan.params.lock === "task" && !hasOneSlot(database.store)) return fallbackRequests;
   // A `begin` command consumes an attempt even if its response is lost. If only one attempt is allowed, use separate
   // requests so that `begin` isn't sent until the store has responded to an earlier request.
-  if (plan.params.attempts === 1) return separate;
+  if (plan.params.attempts === 1) return fallbackRequests;
   let canCombine = true;
 
   /**
@@ -38,54 +38,54 @@ export function combinedRequests(
   }
 
   async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
-    const request = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
+    const request = { ...fallbackRequests.describe(isFinal), wouldQueue: plan.waits.busy };
     const { lease, work } = await beginWithAcquire<ArrivalReply | null>(context, database, plan, {
-      retryWindow: separate.retryOptions(),
-      send: (...acquire) =>
-        commands.acquireAndBegin(request, ...acquire).catch((error: unknown) => {
+      retryWindow: fallbackRequests.retryOptions(),
+      send: (...acquireArgs) =>
+        commands.acquireAndBegin(request, ...acquireArgs).catch((error: unknown) => {
           stopCombining(error);
           return { lock: "skipped", work: null };
         }),
       withdrawStart: (options) => commands.withdrawStart(request, options),
     });
-    if (!work) return separate.arrive(isFinal);
+    if (!work) return fallbackRequests.arrive(isFinal);
     if (!lease) {
       if (work.state === "began") throw unknownStateError();
       return needsLock(work) ? { lease } : work;
     }
     // The attempt has already begun, so `send` only adds the job to the job list. That write is deferred to `send` so
     // that it happens while the lease is being renewed.
-    const send = async (begin: BeginAsk, options: RunOptions) => {
-      if (work.isUnlisted) await commands.listJob?.(begin, options);
+    const send = async (beginRequest: BeginAsk, options: RunOptions) => {
+      if (work.isUnlisted) await commands.listJob?.(beginRequest, options);
       return work;
     };
-    return { lease, begun: { isFinal, send } };
+    return { lease, combinedBegin: { isFinal, send } };
   }
 
-  function combinedFinish({ lease, finish: finishAlone }: Began, round: number): Finish {
+  function combinedFinish({ lease, finish: finishSeparately }: BeganResult, round: number): Finish {
     const attempt = attemptFields(context, plan, lease.fence, round);
     return async (record, options, beforeRelease) => {
       // If a retry may follow, send `finish` without releasing the lock, because the retry needs the lease.
       const mayRetry = record.state !== "succeeded" && plan.backoff !== undefined;
-      if (mayRetry || !canCombine) return finishAlone(record, options);
-      const finish = finishWithRelease(lease, finishAlone, async (sent, ...release) => {
-        const reply = await commands.finishAndRelease({ ...attempt, ...sent }, ...release);
+      if (mayRetry || !canCombine) return finishSeparately(record, options);
+      const finish = finishWithRelease(lease, finishSeparately, async (finishFields, ...releaseArgs) => {
+        const reply = await commands.finishAndRelease({ ...attempt, ...finishFields }, ...releaseArgs);
         // Emit `run-ended` before the release event, the same order as when finish and release are two requests.
         beforeRelease?.(reply.work);
         return reply;
       });
       return finish(record, options).catch((error: unknown) => {
         stopCombining(error);
-        return finishAlone(record, options);
+        return finishSeparately(record, options);
       });
     };
   }
 
   return {
-    ...separate,
+    ...fallbackRequests,
     arrive,
     async begin(lease, round, ...rest) {
-      const start = await separate.begin(lease, round, ...rest);
+      const start = await fallbackRequests.begin(lease, round, ...rest);
       return start.state === "began" ? { ...start, finish: combinedFinish(start, round) } : start;
     },
   };

@@ -9,7 +9,7 @@ import type { JobContext } from "./requests.ts";
 export interface CronOptions extends StoreContextOptions {}
 
 /** `apiName` is the public function that was called. */
-export function storeContext(apiName: string, options: CronOptions): JobContext {
+export function createJobContext(apiName: string, options: CronOptions): JobContext {
   const context = createStoreContext(apiName, options, jobCommands);
   const database = combinedDatabase(context);
   if (!database || !supportsCombinedJobs(database.store)) return context;

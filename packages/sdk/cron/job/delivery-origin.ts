@@ -1,5 +1,5 @@
 /** Delivery details from a platform handler or the CLI, beyond the `cron.run` options. */
-export interface Origin {
+export interface DeliveryOrigin {
   /** Distinguishes triggers that fire simultaneously with the same expression, such as two paths of one route. */
   readonly trigger?: string;
   /** Set if `timeZone` came from the machine rather than the user. */

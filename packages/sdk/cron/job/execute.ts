@@ -2,12 +2,12 @@ import { combineSignals } from "../../core/abort.ts";
 import { randomFraction, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
-import { releaseAfterWork } from "../../core/lease/held-lease.ts";
-import { keepTrying } from "../../core/store/retry.ts";
+import { releaseAfterCallback } from "../../core/lease/held-lease.ts";
+import { retryTemporaryErrors } from "../../core/store/retry.ts";
 import { type Failure, runAttempt } from "../../runs/attempt/attempt.ts";
 import type { Attempt, AttemptResult, Plan, RunResult } from "../../runs/attempt/plan.ts";
 import {
-  type Began,
+  type BeganResult,
   leaseOptions,
   MAX_STALE_LEASES,
   mismatchError,
@@ -16,7 +16,7 @@ import {
 } from "../../runs/attempt/start.ts";
 import { encodeResult } from "../../runs/results/result.ts";
 import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
-import { type JobContext, type JobRequests, type LockTry, separateRequests } from "./requests.ts";
+import { type JobContext, type JobRequests, separateRequests, type TryLockResult } from "./requests.ts";
 
 const MIN_WAIT_MS = 500;
 /** How often to poll for the end of a run that holds a different lock. */
@@ -31,44 +31,44 @@ interface DeliveryState<T> {
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
   /** How many more requests the call may spend on waiting. */
-  waitRequests: number;
-  sawItRunning: boolean;
+  waitRequestsLeft: number;
+  wasSeenRunning: boolean;
 }
 
 /** If the occurrence can't run, returns the reason, after waiting if the plan allows. */
-export async function perform<T>(
+export async function executeOccurrence<T>(
   context: JobContext,
   plan: Plan,
   fn: (run: Attempt) => T | Promise<T>,
 ): Promise<RunResult<T>> {
   const { clock } = context;
-  const until = clock.now() + plan.waitMs;
+  const waitDeadline = clock.now() + plan.waitMs;
   const delivery: DeliveryState<T> = {
     context,
     plan,
     requests: context.combinedRequests?.(plan) ?? separateRequests(context, plan),
     fn,
-    remainingWaitMs: () => Math.max(Math.floor(until - clock.now()), 0),
-    waitRequests: plan.budget.waiting,
-    sawItRunning: false,
+    remainingWaitMs: () => Math.max(Math.floor(waitDeadline - clock.now()), 0),
+    waitRequestsLeft: plan.budget.waiting,
+    wasSeenRunning: false,
   };
-  const isLastTry = () => delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
-  const arrival = await delivery.requests.arrive(isLastTry());
-  if ("state" in arrival) return toRunResult(delivery, arrival);
+  const isLastTry = () => delivery.remainingWaitMs() === 0 || delivery.waitRequestsLeft < REQUESTS_PER_CHECK;
+  const firstResult = await delivery.requests.arrive(isLastTry());
+  if ("state" in firstResult) return toRunResult(delivery, firstResult);
 
-  for (let lockTry = arrival, staleLeases = 0; ; lockTry = await delivery.requests.tryLock()) {
-    const lease = lockTry.lease ?? (await waitForLock(delivery));
+  for (let lockResult = firstResult, staleLeases = 0; ; lockResult = await delivery.requests.tryLock()) {
+    const lease = lockResult.lease ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
-    const isFinal = lockTry.begun?.isFinal ?? isLastTry();
-    const roundResult = await runWithLease(delivery, lease, isFinal, lockTry).finally(() =>
-      releaseAfterWork(lease),
+    const isFinal = lockResult.combinedBegin?.isFinal ?? isLastTry();
+    const roundResult = await runWithLease(delivery, lease, isFinal, lockResult).finally(() =>
+      releaseAfterCallback(lease),
     );
     if (roundResult.state === "ran" || roundResult.state === "failed") return roundResult;
     if (roundResult.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
     const delayMs = isFinal ? undefined : recheckDelayMs(delivery, roundResult);
     if (delayMs === undefined) return toRunResult(delivery, roundResult);
-    delivery.sawItRunning ||= roundResult.state === "running";
-    delivery.waitRequests -= REQUESTS_PER_CHECK;
+    delivery.wasSeenRunning ||= roundResult.state === "running";
+    delivery.waitRequestsLeft -= REQUESTS_PER_CHECK;
     await sleep(clock, Math.min(delayMs, delivery.remainingWaitMs()), plan.signal);
   }
 }
@@ -77,14 +77,14 @@ async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> 
   const { context, plan, requests, remainingWaitMs } = delivery;
   const getBusyReason = async (isFinal: boolean) =>
     requests.getBusyReason(await isHeldForTask(delivery), isFinal);
-  const maxRequests = delivery.waitRequests;
-  const hasRequests = maxRequests >= REQUESTS_PER_CHECK;
-  const reason = await getBusyReason(!hasRequests);
-  delivery.sawItRunning ||= reason.state === "running";
+  const maxRequests = delivery.waitRequestsLeft;
+  const hasRequestBudget = maxRequests >= REQUESTS_PER_CHECK;
+  const reason = await getBusyReason(!hasRequestBudget);
+  delivery.wasSeenRunning ||= reason.state === "running";
   const canWait = (reason.state === "running" || reason.state === "busy") && plan.waits[reason.state];
-  if (!canWait || !hasRequests) return toRunResult(delivery, reason);
+  if (!canWait || !hasRequestBudget) return toRunResult(delivery, reason);
   const isLimited = Number.isFinite(maxRequests);
-  if (isLimited) delivery.waitRequests = 0;
+  if (isLimited) delivery.waitRequestsLeft = 0;
   try {
     // A request with a very short wait could fail as `unavailable` before the response arrives. To avoid that, sleep
     // through the wait, then acquire with `waitMs: 0`, which uses the normal timeout.
@@ -104,10 +104,14 @@ async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> 
 async function isHeldForTask<T>({ context, plan, requests }: DeliveryState<T>): Promise<boolean> {
   const { params, lockName, signal } = plan;
   if (params.lock === "task") return true;
-  const { holders } = await keepTrying(context.clock, requests.retryOptions().patienceMs ?? 0, () => {
-    signal?.throwIfAborted();
-    return context.locks.inspect(lockName);
-  });
+  const { holders } = await retryTemporaryErrors(
+    context.clock,
+    requests.retryOptions().patienceMs ?? 0,
+    () => {
+      signal?.throwIfAborted();
+      return context.locks.inspect(lockName);
+    },
+  );
   const metadata = holders[0]?.metadata as { occurrence?: unknown } | null | undefined;
   return "job" in params.task && metadata?.occurrence === params.task.occurrence;
 }
@@ -118,7 +122,7 @@ function recheckDelayMs<T>(delivery: DeliveryState<T>, rejection: StartRejection
   if (rejection.state === "too-soon" && waits.busy) return rejection.retryAfterMs;
   // The occurrence can be running under a different lock if only some of this job's callers allow overlap.
   if (rejection.state !== "running" || !waits.running) return undefined;
-  const checksLeft = Math.floor(delivery.waitRequests / REQUESTS_PER_CHECK);
+  const checksLeft = Math.floor(delivery.waitRequestsLeft / REQUESTS_PER_CHECK);
   return Math.max(POLL_INTERVAL_MS, delivery.remainingWaitMs() / checksLeft);
 }
 
@@ -126,29 +130,29 @@ async function runWithLease<T>(
   delivery: DeliveryState<T>,
   lease: Lease,
   isFinal: boolean,
-  { begun }: LockTry,
+  { combinedBegin }: TryLockResult,
 ): Promise<AttemptResult<T> | StartRejection> {
   const { context, plan, requests } = delivery;
   const leaseEndsAt = context.clock.now() + plan.params.lockAtMostForMs;
-  const first = await requests.begin(lease, 1, isFinal, begun?.send);
-  if (first.state !== "began") return first;
-  plan.onBegan?.(first.attempt, first.previousAt);
-  let attemptResult = await runRound(delivery, first);
+  const firstStart = await requests.begin(lease, 1, isFinal, combinedBegin?.send);
+  if (firstStart.state !== "began") return firstStart;
+  plan.onBegan?.(firstStart.attempt, firstStart.previousAt);
+  let attemptResult = await runRound(delivery, firstStart);
   for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
     if (attemptResult.state !== "failed" || attemptResult.attemptsLeft === 0) break;
     if (!(await waitForRetry(delivery, lease, round, leaseEndsAt))) break;
     // If `begin` fails, report the function's last error. A store error would imply that the function never ran.
-    const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
-    if (next === undefined) break;
-    if (next.state !== "began") return next;
-    attemptResult = await runRound(delivery, next, attemptResult);
+    const nextStart = await requests.begin(lease, round, isFinal).catch(() => undefined);
+    if (nextStart === undefined) break;
+    if (nextStart.state !== "began") return nextStart;
+    attemptResult = await runRound(delivery, nextStart, attemptResult);
   }
   return attemptResult;
 }
 
 async function runRound<T>(
   { context, plan, fn }: DeliveryState<T>,
-  began: Began,
+  began: BeganResult,
   previous?: Failure,
 ): Promise<AttemptResult<T>> {
   const toStoredResult = (result: unknown) =>
@@ -176,10 +180,10 @@ async function waitForRetry<T>(
   return !lease.signal.aborted && !signal?.aborted;
 }
 
-function toRunResult<T>({ plan, sawItRunning }: DeliveryState<T>, rejection: StartRejection): RunResult<T> {
+function toRunResult<T>({ plan, wasSeenRunning }: DeliveryState<T>, rejection: StartRejection): RunResult<T> {
   switch (rejection.state) {
     case "succeeded":
-      return { ...rejection, waited: sawItRunning };
+      return { ...rejection, waited: wasSeenRunning };
     case "running":
       return { state: "running", retryAfterMs: Math.max(rejection.endsAt - rejection.now, 0) };
     case "busy":

@@ -7,9 +7,9 @@ import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts"
 import type { Context } from "../../runs/context.ts";
 import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/response-rule.ts";
 import type { Missed } from "../status/missed.ts";
-import { missedBeforeId, missedBetween } from "../status/on-missed.ts";
-import type { Origin } from "./delivery-origin.ts";
-import { perform } from "./execute.ts";
+import { missedBeforeIdRun, missedBetween } from "../status/on-missed.ts";
+import type { DeliveryOrigin } from "./delivery-origin.ts";
+import { executeOccurrence } from "./execute.ts";
 import { findLegacyResult } from "./legacy.ts";
 import type { CronRunOptions } from "./options.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
@@ -25,22 +25,22 @@ export interface Run extends Attempt {
   readonly scheduledAt: Date | undefined;
 }
 
-type Work<T> = (run: Run) => T | Promise<T>;
+type JobFunction<T> = (run: Run) => T | Promise<T>;
 
 /** Implements `cron.run`. Each call is one delivery of an occurrence, and a scheduler may deliver it many times. */
-export async function deliver<T>(
+export async function handleDelivery<T>(
   context: JobContext,
   options: CronRunOptions,
-  fn: Work<T>,
-  origin: Origin = {},
+  fn: JobFunction<T>,
+  origin: DeliveryOrigin = {},
 ): Promise<Outcome<T>> {
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const wallMs = context.clock.wall();
   let run = parseRun(options, wallMs, origin);
   // The CLI prints its own warning that refers to its flags.
-  if (run.isGuessed && !origin.isZoneAssumed) warnGuessedZone(run);
+  if (run.isZoneGuessed && !origin.isZoneAssumed) warnGuessedZone(run);
   const runCurrent = () =>
-    runCall(context, run.plan, fn, (plan, work) => runOccurrence(context, { ...run, plan }, work));
+    runCall(context, run.plan, fn, (plan, wrappedFn) => runOccurrence(context, { ...run, plan }, wrappedFn));
   let runResult: RunResult<T>;
   try {
     runResult = await runCurrent();
@@ -60,15 +60,19 @@ export async function deliver<T>(
   return outcome;
 }
 
-async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>): Promise<RunResult<T>> {
+async function runOccurrence<T>(
+  context: JobContext,
+  run: ParsedRun,
+  fn: JobFunction<T>,
+): Promise<RunResult<T>> {
   if (run.force) await reopen(context, run);
   const runResult = await findLegacyResult(context, run, startOptions(context, run.plan));
   if (runResult) return runResult;
-  const at = run.occurrence.scheduledAt;
-  const scheduledAt = at === undefined ? undefined : new Date(at);
+  const scheduledMs = run.occurrence.scheduledAt;
+  const scheduledAt = scheduledMs === undefined ? undefined : new Date(scheduledMs);
   const onBegan = (attempt: number, previousAt: number | null) =>
     reportMissed(context, run, attempt, previousAt);
-  return perform(context, { ...run.plan, onBegan }, async (attempt) => {
+  return executeOccurrence(context, { ...run.plan, onBegan }, async (attempt) => {
     const result = await fn({ ...run.task, scheduledAt, ...attempt });
     if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
     return result;
@@ -93,8 +97,8 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
     throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
   // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
   // schedule.
-  const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
-  if (known?.state === "mismatch") throw mismatchError(plan);
+  const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
+  if (precheckReply?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));
 }
 
@@ -109,7 +113,7 @@ function reportMissed(context: Context, run: ParsedRun, attempt: number, previou
   if (!schedule || !onMissed) return;
   const report = async (missed: readonly Missed[]) => missed.length > 0 && onMissed(missed);
   if (scheduledAt === undefined)
-    context.background(missedBeforeId(context, task, attempt, schedule).then(report));
+    context.background(missedBeforeIdRun(context, task, attempt, schedule).then(report));
   else if (previousAt !== null)
     context.background(missedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(report));
 }

@@ -2,79 +2,96 @@ import { invalid } from "../../core/errors.ts";
 import { checkMs } from "../../core/validate.ts";
 import { DAY_MS } from "../../runs/validate.ts";
 import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_TYPICAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
-import { namedOccurrence, type Occurrence, occurrenceAt, occurrenceOfTick } from "../schedule/occurrence.ts";
+import { type Occurrence, occurrenceAt, occurrenceOfTick, parseOccurrence } from "../schedule/occurrence.ts";
 import { repeatsAfterMs } from "../schedule/repeated-hour.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import { occurrenceInOtherZone } from "../schedule/unknown-time-zone.ts";
-import type { Origin } from "./delivery-origin.ts";
+import type { DeliveryOrigin } from "./delivery-origin.ts";
 import type { CronRunOptions } from "./options.ts";
 
 export interface Delivery {
   readonly occurrence: Occurrence;
   readonly schedule: Schedule | undefined;
-  readonly fired: Schedule | undefined;
+  readonly firedSchedule: Schedule | undefined;
   /** Time since the latest scheduled time. Set only if the call doesn't match the schedule. */
   readonly lateMs?: number;
   /** Set if the call specified no time zone, and its timing suggests that the scheduler uses a non-default zone. */
-  readonly isGuessed?: boolean;
+  readonly isZoneGuessed?: boolean;
   /** Set for plain-interval jobs, which specify neither an occurrence nor a schedule. */
-  readonly isTick?: boolean;
+  readonly isInterval?: boolean;
 }
 
 /** @throws HoldfastError `invalid-argument` if no occurrence is available or one is invalid. */
-export function identify(options: CronRunOptions, wallMs: number, origin: Origin = {}): Delivery {
+export function identifyOccurrence(
+  options: CronRunOptions,
+  wallMs: number,
+  origin: DeliveryOrigin = {},
+): Delivery {
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
     return identifyExplicit(
       options,
-      namedOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
+      parseOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
     );
 
-  const { declared, fired } = parseSchedules(options, undefined);
-  const schedule = fired ?? declared;
-  if (!schedule) return identifyTick(options, wallMs);
+  const { declaredSchedule, firedSchedule } = parseSchedules(options, undefined);
+  const schedule = firedSchedule ?? declaredSchedule;
+  if (!schedule) return identifyInterval(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
   // A forced run is manual, so it isn't expected to match the schedule. With `mayBeLate`, a delay says nothing about
   // the scheduler's time zone.
-  if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
+  if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, firedSchedule };
   const lateMs = wallMs - time;
   const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
-  const guessed = hasExplicitZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
-  if (guessed) return { occurrence: guessed, schedule, fired, lateMs, isGuessed: true };
+  const guessedOccurrence = hasExplicitZone
+    ? undefined
+    : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
+  if (guessedOccurrence)
+    return { occurrence: guessedOccurrence, schedule, firedSchedule, lateMs, isZoneGuessed: true };
   const overdueMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
   // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
   const isOffSchedule = overdueMs >= 0 && overdueMs >= repeatsAfterMs(time, schedule.timeZone);
-  return { occurrence: occurrenceAt(time), schedule, fired, ...(isOffSchedule && { lateMs }) };
+  return { occurrence: occurrenceAt(time), schedule, firedSchedule, ...(isOffSchedule && { lateMs }) };
 }
 
-function identifyTick({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
+function identifyInterval({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
   if (!lockAtLeastForMs)
     throw invalid(
       "cron.run needs an occurrence, or a schedule to derive it from. For a job on a fixed interval, set " +
         "lockAtLeastForMs to slightly less than the interval.",
     );
-  return { occurrence: occurrenceOfTick(wallMs), schedule: undefined, fired: undefined, isTick: true };
+  return {
+    occurrence: occurrenceOfTick(wallMs),
+    schedule: undefined,
+    firedSchedule: undefined,
+    isInterval: true,
+  };
 }
 
-function identifyExplicit(options: CronRunOptions, explicit: Occurrence): Delivery {
-  const { scheduledAt } = explicit;
-  const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
-  if (scheduledAt === undefined) return { occurrence: explicit, schedule: fired ?? declared, fired };
+function identifyExplicit(options: CronRunOptions, explicitOccurrence: Occurrence): Delivery {
+  const { scheduledAt } = explicitOccurrence;
+  const { declaredSchedule, firedSchedule } = parseSchedules(
+    options,
+    scheduledAt === undefined ? "id" : "time",
+  );
+  if (scheduledAt === undefined)
+    return { occurrence: explicitOccurrence, schedule: firedSchedule ?? declaredSchedule, firedSchedule };
   // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means that the scheduler used an
   // unknown time zone, so use the declared schedule for the job's status.
-  const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
+  const schedule =
+    firedSchedule && matchTime(firedSchedule, scheduledAt) !== undefined ? firedSchedule : declaredSchedule;
   const time = schedule && matchTime(schedule, scheduledAt);
-  return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, fired };
+  return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, firedSchedule };
 }
 
-function parseSchedules(options: CronRunOptions, knownBy: "time" | "id" | undefined) {
+function parseSchedules(options: CronRunOptions, identifiedBy: "time" | "id" | undefined) {
   const { schedule, firedBy, timeZone, dialect } = options;
   if (schedule === undefined && firedBy === undefined)
     for (const name of ["timeZone", "dialect", "onMissed"] as const)
       if (options[name] !== undefined)
         throw invalid(`${name} needs a schedule: pass one, such as 0 2 * * *.`);
   const parse = (text: string | undefined) =>
-    text === undefined ? undefined : parseSchedule(text, { timeZone, dialect, knownBy });
-  return { declared: parse(schedule), fired: parse(firedBy) };
+    text === undefined ? undefined : parseSchedule(text, { timeZone, dialect, identifiedBy });
+  return { declaredSchedule: parse(schedule), firedSchedule: parse(firedBy) };
 }

@@ -2,7 +2,7 @@ import { hasCode } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
 import type { RunResult } from "../../runs/attempt/plan.ts";
 import type { Context } from "../../runs/context.ts";
-import { lookUp } from "../status/history.ts";
+import { readTaskRecord } from "../status/history.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
 /** Durable Objects up to build 4bda6a2b reject the combined lock and job commands with this message. */
@@ -19,7 +19,7 @@ export async function findLegacyResult(
   { legacy, force }: ParsedRun,
   options: RunOptions,
 ): Promise<RunResult<never> | undefined> {
-  const record = await lookUp(context, legacy, options);
+  const record = await readTaskRecord(context, legacy, options);
   if (record?.state === "running") return { state: "running" };
   if (record?.state !== "succeeded" || force) return undefined;
   const { attempt, endedAt, result, remembered } = record;

@@ -3,13 +3,13 @@ import { decodeResult } from "../../runs/results/result.ts";
 import { MINUTE_MS } from "../../runs/validate.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
-interface Named {
+interface OccurrenceIdentity {
   readonly job: string;
   readonly occurrence: string;
 }
 
 /** The outcome of a delivery. Duplicates are reported as outcomes, not errors. */
-export type Outcome<T> = Named &
+export type Outcome<T> = OccurrenceIdentity &
   (
     | /** The function ran and succeeded. */ {
         readonly outcome: "ran";
@@ -68,7 +68,7 @@ export type Outcome<T> = Named &
       }
   );
 
-type WithoutNames<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
+type WithoutIdentity<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
 
 /**
  * A call within this time of a successful run counts as a duplicate of that run, even if both are far behind schedule.
@@ -81,11 +81,11 @@ export function toOutcome<T>(
   runResult: RunResult<T>,
   run: ParsedRun,
   wallMs: number,
-): WithoutNames<Outcome<T>> {
+): WithoutIdentity<Outcome<T>> {
   const { throwOnFailure, lateMs } = run;
   switch (runResult.state) {
     case "ran": {
-      const { result, attempt, fence, recorded, refusal, startedAt, durationMs } = runResult;
+      const { result, attempt, fence, recorded, dropReason: refusal, startedAt, durationMs } = runResult;
       const remembered = refusal === undefined;
       return {
         outcome: "ran",

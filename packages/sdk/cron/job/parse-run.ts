@@ -2,7 +2,7 @@ import { invalid } from "../../core/errors.ts";
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/validate.ts";
 import { COMMON_OPTIONS, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
-import { JOB_START_MS } from "../../runs/attempt/retry-window.ts";
+import { JOB_START_RETRY_MS } from "../../runs/attempt/retry-window.ts";
 import { jobLock, taskLock } from "../../runs/commands/keys.ts";
 import {
   checkFunction,
@@ -16,20 +16,20 @@ import {
 import { legacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
-import type { Origin } from "./delivery-origin.ts";
-import { type Delivery, identify } from "./identify-occurrence.ts";
+import type { DeliveryOrigin } from "./delivery-origin.ts";
+import { type Delivery, identifyOccurrence } from "./identify-occurrence.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
 
-const MIN_KEEP_MS = MINUTE_MS;
-const DEFAULT_ROUNDS = 3;
+const MIN_RETENTION_MS = MINUTE_MS;
+const DEFAULT_ATTEMPTS_PER_CALL = 3;
 
-interface Firing extends Delivery {
+interface Invocation extends Delivery {
   /** The trigger and expression that fired. Empty if the call specifies neither. */
   readonly fingerprint: string;
-  readonly origin: Origin;
+  readonly origin: DeliveryOrigin;
 }
 
-export interface ParsedRun extends Firing {
+export interface ParsedRun extends Invocation {
   readonly plan: Plan;
   readonly task: JobTask;
   readonly legacy: JobTask | undefined;
@@ -39,22 +39,22 @@ export interface ParsedRun extends Firing {
 }
 
 /** @throws HoldfastError `invalid-argument` before any request. */
-export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin): ParsedRun {
+export function parseRun(options: CronRunOptions, wallMs: number, origin: DeliveryOrigin): ParsedRun {
   const input = checkKnown(options, [...JOB_OPTIONS, ...COMMON_OPTIONS], "cron.run option");
   const job = checkJob(input.job);
   const { onMissed, missedAfterMs } = input;
   checkFunction("onMissed", onMissed);
   if (missedAfterMs !== undefined)
     checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
-  const delivery = identify(input, wallMs, origin);
-  const fingerprint = `${origin.trigger ?? ""} ${delivery.fired?.text ?? ""}`
+  const delivery = identifyOccurrence(input, wallMs, origin);
+  const fingerprint = `${origin.trigger ?? ""} ${delivery.firedSchedule?.text ?? ""}`
     .trim()
     .slice(0, TASK_LIMITS.fingerprintLength);
-  const firing = { ...delivery, fingerprint, origin };
+  const invocation = { ...delivery, fingerprint, origin };
   const task = { job, occurrence: delivery.occurrence.id };
   return {
-    ...firing,
-    plan: createPlan(input, task, firing, wallMs),
+    ...invocation,
+    plan: createPlan(input, task, invocation, wallMs),
     task,
     legacy: legacyTask(task, input.job, input.occurrence),
     force: checkFlag("force", input.force ?? false),
@@ -67,20 +67,31 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
  * Replans a call whose scheduled time was claimed by another of the job's schedules. The new occurrence ID combines the
  * time and fingerprint.
  */
-export function parseCollidingRun(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
-  const id = `${first.task.occurrence} (${first.fingerprint})`.slice(0, TASK_LIMITS.occurrenceLength);
-  const task = { ...first.task, occurrence: id };
-  return { ...first, task, legacy: undefined, plan: createPlan(options, task, first, wallMs) };
+export function parseCollidingRun(
+  options: CronRunOptions,
+  originalRun: ParsedRun,
+  wallMs: number,
+): ParsedRun {
+  const id = `${originalRun.task.occurrence} (${originalRun.fingerprint})`.slice(
+    0,
+    TASK_LIMITS.occurrenceLength,
+  );
+  const task = { ...originalRun.task, occurrence: id };
+  return { ...originalRun, task, legacy: undefined, plan: createPlan(options, task, originalRun, wallMs) };
 }
 
-function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
-  const { occurrence, schedule, fingerprint, origin } = firing;
+function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation, wallMs: number): Plan {
+  const { occurrence, schedule, fingerprint, origin } = invocation;
   const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = input;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
   checkMetadata(input.metadata);
   const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = input;
-  const plan = parsePlan(task, { ...input, ...intervalDefaults(input, firing), keepForMs }, MIN_KEEP_MS);
+  const plan = parsePlan(
+    task,
+    { ...input, ...intervalDefaults(input, invocation), keepForMs },
+    MIN_RETENTION_MS,
+  );
   const maxWaitRequests = input.maxRequests === undefined ? origin.maxWaitRequests : undefined;
   return {
     ...plan,
@@ -101,12 +112,12 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
       // During an outage, retries are normally spread over the whole wait. But a wrapper's default wait is long enough
-      // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_MS` instead.
-      ...(origin.waitsUntilNextTime && { outageMs: JOB_START_MS }),
+      // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_RETRY_MS` instead.
+      ...(origin.waitsUntilNextTime && { outageMs: JOB_START_RETRY_MS }),
     },
-    waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
+    waitMs: Math.min(plan.waitMs, maxWaitMs(invocation, wallMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
-    rounds: attempts ?? DEFAULT_ROUNDS,
+    rounds: attempts ?? DEFAULT_ATTEMPTS_PER_CALL,
     backoff: checkBackoff(input.backoff),
   };
 }
@@ -114,14 +125,17 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
 /**
  * Without this default, an interval job's long `lockAtLeastForMs` would be rejected for exceeding `lockAtMostForMs`.
  */
-function intervalDefaults({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
-  if (!isTick || lockAtMostForMs !== undefined) return {};
+function intervalDefaults(
+  { lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions,
+  { isInterval }: Invocation,
+) {
+  if (!isInterval || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
   return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
 }
 
 /** If this delivery and the next both waited, a slow job would build a backlog. */
-function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing, wallMs: number): number {
+function maxWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Invocation, wallMs: number): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // A delivery can arrive early, or after later scheduled times have passed.
   const nextAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;

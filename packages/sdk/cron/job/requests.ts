@@ -9,17 +9,17 @@ import {
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
 
-export interface LockTry {
+export interface TryLockResult {
   /** `null` if the lock is busy. */
   readonly lease: Lease | null;
   /** Set if the first `begin` was combined with the acquire. `send` then just returns that response. */
-  readonly begun?: { readonly isFinal: boolean; readonly send: CronCommands["begin"] };
+  readonly combinedBegin?: { readonly isFinal: boolean; readonly send: CronCommands["begin"] };
 }
 
 export interface JobRequests extends StartRequests {
   /** Returns the reason there's nothing to do, or tries to acquire the lock. */
-  arrive(isFinal: boolean): Promise<StartRejection | LockTry>;
-  tryLock(): Promise<LockTry>;
+  arrive(isFinal: boolean): Promise<StartRejection | TryLockResult>;
+  tryLock(): Promise<TryLockResult>;
 }
 
 /** Without `combinedRequests`, each step of a run is a separate request. */

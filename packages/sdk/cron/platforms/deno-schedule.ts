@@ -17,7 +17,7 @@ export interface DenoSchedule {
 
 const FIELDS = ["minute", "hour", "dayOfMonth", "month", "dayOfWeek"] as const;
 /** The start of an hour, a day, and a month. */
-const FIRST_VALUES = ["0", "0", "1"];
+const FIELD_START_VALUES = ["0", "0", "1"];
 
 /**
  * Returns the expression that `Deno.cron` fires for an object. Units smaller than the smallest one given are fixed at
@@ -26,13 +26,15 @@ const FIRST_VALUES = ["0", "0", "1"];
  * @throws HoldfastError `invalid-argument` for a field that Deno rejects too.
  */
 export function toExpression(schedule: DenoSchedule): string {
-  const given = FIELDS.map((name) => writeField(name, schedule[name]));
-  const [minute, hour, dayOfMonth, month, dayOfWeek] = given;
-  const smallest = [minute, hour, dayOfMonth ?? dayOfWeek, month].findIndex((field) => field !== undefined);
-  return given.map((field, i) => field ?? (i < smallest ? FIRST_VALUES[i] : "*")).join(" ");
+  const fields = FIELDS.map((name) => formatField(name, schedule[name]));
+  const [minute, hour, dayOfMonth, month, dayOfWeek] = fields;
+  const smallestUnitIndex = [minute, hour, dayOfMonth ?? dayOfWeek, month].findIndex(
+    (field) => field !== undefined,
+  );
+  return fields.map((field, i) => field ?? (i < smallestUnitIndex ? FIELD_START_VALUES[i] : "*")).join(" ");
 }
 
-function writeField(name: string, field: DenoField | undefined): string | undefined {
+function formatField(name: string, field: DenoField | undefined): string | undefined {
   if (field === undefined) return undefined;
   const { exact, start, end, every } = typeof field === "number" ? { exact: field } : Object(field);
   if (exact !== undefined) return String(exact);

@@ -19,14 +19,14 @@ export function fromDeno(
   job: string,
   schedule: string | DenoSchedule,
 ): Pick<CronRunOptions, "job"> & Required<Pick<CronRunOptions, "schedule" | "dialect">> {
-  const branch = timeline();
+  const branch = readDenoTimeline();
   const name = branch === undefined || branch === "production" ? job : `${job}@${branch}`;
   const expression = schedule && typeof schedule === "object" ? toExpression(schedule) : schedule;
   return { job: name, schedule: expression, dialect: "deno" };
 }
 
 /** The timeline on Deno Deploy: `production`, `git-branch/<name>` or `preview/<revision>`. */
-function timeline(): string | undefined {
+function readDenoTimeline(): string | undefined {
   const { Deno } = globalThis as {
     readonly Deno?: { readonly env: { get(name: string): string | undefined } };
   };

@@ -6,23 +6,29 @@ import { COMMON_OPTIONS } from "../../runs/attempt/options.ts";
 import type { Backoff } from "../../runs/attempt/plan.ts";
 import type { CronEvent } from "../../runs/context.ts";
 import { checkFunction, checkJob, MINUTE_MS } from "../../runs/validate.ts";
-import { type CronOptions, storeContext } from "../job/context.ts";
-import type { Origin } from "../job/delivery-origin.ts";
-import { deliver, type Run } from "../job/handle-delivery.ts";
+import { type CronOptions, createJobContext } from "../job/context.ts";
+import type { DeliveryOrigin } from "../job/delivery-origin.ts";
+import { handleDelivery, type Run } from "../job/handle-delivery.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
-import { abortBeforeLimit, holdUntil, type Stage, type TimeLimit, waitWithin } from "./time-limit.ts";
+import {
+  abortBeforeLimit,
+  maxHoldMsForLimit,
+  type Stage,
+  type TimeLimit,
+  waitMsForLimit,
+} from "./time-limit.ts";
 
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** Set by the platform or the wrapper. */
-const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
+const RESERVED_OPTIONS = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
 
 /** Options for `cloudflareCron`, `withVercelCron`, `vercelCron`, `withEventBridge`, and `withQStash`. */
 export type CronHandlerOptions = Omit<
   Pick<CronOptions, (typeof CLIENT_OPTIONS)[number]> & CronRunOptions,
-  (typeof NOT_OFFERED)[number] | keyof PlatformOptions
+  (typeof RESERVED_OPTIONS)[number] | keyof PlatformOptions
 > &
   PlatformOptions;
 
@@ -116,20 +122,23 @@ interface Platform {
 }
 
 /** A placeholder delivery for validating options. It never runs. */
-const PLACEHOLDER_FIRING = { schedule: "0 0 * * *", occurrence: "any" };
+const PLACEHOLDER_INVOCATION = { schedule: "0 0 * * *", occurrence: "any" };
 
 /** One delivery, as the platform describes it. The user's options take precedence. */
-interface Firing {
+interface Invocation {
   readonly client: CronOptions;
   readonly run: Partial<CronRunOptions>;
-  readonly origin: Origin;
+  readonly origin: DeliveryOrigin;
   /** Aborts when retrying would be pointless. */
-  readonly giveUp?: AbortSignal;
+  readonly stopRetrying?: AbortSignal;
   /** The delivery's remaining time, if the platform reports it. */
   readonly knownLimit?: TimeLimit | undefined;
 }
 
-export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => Promise<Outcome<unknown>>;
+export type InvocationHandler = (
+  invocation: Invocation,
+  callback: (run: ScheduledRun) => unknown,
+) => Promise<Outcome<unknown>>;
 
 /** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
 export function createHandler(
@@ -137,14 +146,14 @@ export function createHandler(
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
-): Handle {
+): InvocationHandler {
   const job = checkJob(name);
   if (typeof fn !== "function")
     throw invalid(`${apiName} needs a name and a function: ${apiName}("report", fn).`);
   const userOptions = checkOptions(apiName, options);
   // An app that sets either option has chosen its own time limit.
   const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
-  const defaultLimit = { ms: defaultLimitMs, setting: "lockAtMostForMs" };
+  const defaultLimit = { ms: defaultLimitMs, settingName: "lockAtMostForMs" };
   const defaults = {
     // Platforms retry a few times at most, so a skipped delivery could be lost.
     overlap: "queue",
@@ -154,52 +163,54 @@ export function createHandler(
   } as const;
   // Validate now, so mistakes don't first surface in an overnight delivery.
   const { schedule } = parseRun(
-    { job, ...defaults, ...PLACEHOLDER_FIRING, ...defaultRun, ...userOptions },
+    { job, ...defaults, ...PLACEHOLDER_INVOCATION, ...defaultRun, ...userOptions },
     0,
     {},
   );
   checkClient(apiName, options);
 
-  return async ({ client, run, origin, giveUp, knownLimit }, work) => {
+  return async ({ client, run, origin, stopRetrying, knownLimit }, callback) => {
     let stage: Stage = enforcesLimit ? "connecting" : "running";
     const context = createContext(apiName, client, options, () => {
       if (stage === "connecting") stage = "waiting";
     });
     const timeLimit = hasCustomLimits ? undefined : (knownLimit ?? defaultLimit);
     const abortLimit = (enforcesLimit && knownLimit) || timeLimit;
-    const limit = abortBeforeLimit(context.clock, abortLimit, userOptions.signal, () => stage);
-    const { signal, stop } = combineSignals(limit.signal, giveUp);
+    const limitAbort = abortBeforeLimit(context.clock, abortLimit, userOptions.signal, () => stage);
+    const { signal, stop } = combineSignals(limitAbort.signal, stopRetrying);
     // Like the `timeZone` option, a prefix such as `CRON_TZ=` overrides the platform's time zone.
-    const zone = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
-    const call: CronRunOptions = {
+    const zoneOverride = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
+    const callOptions: CronRunOptions = {
       job,
       ...defaults,
-      ...(timeLimit && { waitMs: waitWithin(timeLimit, defaultLimitMs) }),
+      ...(timeLimit && { waitMs: waitMsForLimit(timeLimit, defaultLimitMs) }),
       ...run,
-      ...(knownLimit && { lockAtMostForMs: holdUntil(knownLimit, defaultRun.lockAtMostForMs, userOptions) }),
-      ...zone,
+      ...(knownLimit && {
+        lockAtMostForMs: maxHoldMsForLimit(knownLimit, defaultRun.lockAtMostForMs, userOptions),
+      }),
+      ...zoneOverride,
       ...userOptions,
       signal,
       throwOnFailure: false,
     };
     // `onMissed` and `timeZone` require a schedule, so they're dropped if there isn't one, as may happen in a manual
     // run.
-    const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
+    const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
     const start = (attempt: Run) => {
       stage = "running";
-      return work({ ...attempt, firedBy });
+      return callback({ ...attempt, firedBy });
     };
     try {
-      const checked = (call.schedule ?? firedBy) ? call : unscheduled;
-      const outcome = await deliver(context, checked, start, {
+      const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
+      const outcome = await handleDelivery(context, effectiveOptions, start, {
         ...origin,
         waitsUntilNextTime: userOptions.waitMs === undefined,
       });
       logDuplicate(outcome);
       return outcome;
     } finally {
-      limit.stop();
+      limitAbort.stop();
       stop();
     }
   };
@@ -207,14 +218,21 @@ export function createHandler(
 
 function checkOptions(apiName: string, options: CronHandlerOptions) {
   const runOptions = [...JOB_OPTIONS, ...COMMON_OPTIONS].filter(
-    (key) => !NOT_OFFERED.some((one) => one === key),
+    (key) => !RESERVED_OPTIONS.some((reserved) => reserved === key),
   );
-  const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
-  const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
+  const checkedOptions = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
+  const {
+    store: _store,
+    env: _env,
+    namespace: _namespace,
+    host: _host,
+    onEvent,
+    ...runInput
+  } = checkedOptions;
   checkFunction("onEvent", onEvent);
   // `undefined` values would overwrite the platform's defaults, so `cron.run`'s defaults would apply instead.
-  const userOptions: typeof named = Object.fromEntries(
-    Object.entries(named).filter(([, value]) => value !== undefined),
+  const userOptions: typeof runInput = Object.fromEntries(
+    Object.entries(runInput).filter(([, value]) => value !== undefined),
   );
   return userOptions;
 }
@@ -237,7 +255,7 @@ function createContext(
   const { env: platformEnv, ...client } = platform;
   const { store, env = platformEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;
-  return storeContext(apiName, {
+  return createJobContext(apiName, {
     ...client,
     // Forward `store: undefined` so that it's rejected.
     ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),

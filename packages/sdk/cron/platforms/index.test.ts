@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { identify } from "../job/identify-occurrence.ts";
+import { identifyOccurrence } from "../job/identify-occurrence.ts";
 import type { CronRunOptions } from "../job/options.ts";
 import {
   fromCloudflare,
@@ -93,7 +93,7 @@ describe("fromVercel", () => {
     "assigns a legacy cron job with schedule %s that starts at %s to the %s occurrence",
     (expression, startsAt, time) => {
       const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
-      const { occurrence } = identify(options, Date.parse(`2026-11-16T${startsAt}Z`));
+      const { occurrence } = identifyOccurrence(options, Date.parse(`2026-11-16T${startsAt}Z`));
       expect(occurrence.id).toBe(`2026-11-16T${time}:00.000Z`);
     },
   );

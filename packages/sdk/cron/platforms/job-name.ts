@@ -1,10 +1,12 @@
 import { findMissingValues } from "../../once/missing-value.ts";
 import { jsonResponse } from "./responses.ts";
 
-type Found = string | null | undefined;
+type MaybeJobName = string | null | undefined;
 
 /** A route's job name, or a function that derives it from the route's arguments. */
-export type JobName<Args extends unknown[]> = string | ((...args: Args) => Found | Promise<Found>);
+export type JobName<Args extends unknown[]> =
+  | string
+  | ((...args: Args) => MaybeJobName | Promise<MaybeJobName>);
 
 /** Names like `cron:null` count as missing, because they would merge unrelated requests into one job. */
 export async function findJobName<Args extends unknown[]>(
@@ -12,9 +14,12 @@ export async function findJobName<Args extends unknown[]>(
   args: Args,
 ): Promise<string | undefined> {
   if (typeof name !== "function") return name;
-  const found = await name(...args);
-  const isName = typeof found === "string" && found.trim() !== "" && findMissingValues(found).length === 0;
-  return isName ? found : undefined;
+  const resolvedName = await name(...args);
+  const isValidName =
+    typeof resolvedName === "string" &&
+    resolvedName.trim() !== "" &&
+    findMissingValues(resolvedName).length === 0;
+  return isValidName ? resolvedName : undefined;
 }
 
 /** The handler isn't called, because no lock would protect it. */

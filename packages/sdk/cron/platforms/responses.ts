@@ -2,7 +2,7 @@ import { HoldfastError } from "../../core/index.ts";
 import { FailedResponse, isResponse } from "../../runs/results/response-rule.ts";
 import type { Outcome } from "../job/outcome.ts";
 
-const REASONS = {
+const SKIP_MESSAGES = {
   running: "it's running elsewhere and may still fail. Retry, or set whenRunning to 'wait'.",
   overlap: "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
   "too-soon": "another occurrence started less than lockAtLeastForMs ago. Retry later.",
@@ -11,7 +11,7 @@ const REASONS = {
     '"schedule" and "timeZone" options match your scheduler. To rerun the job manually, pass "force".',
 };
 
-const NO_STORE = { "cache-control": "no-store" };
+const NO_STORE_HEADERS = { "cache-control": "no-store" };
 
 const DEFAULT_RETRY_AFTER_MS = 30_000;
 
@@ -30,7 +30,7 @@ const DEFAULT_RETRY_AFTER_MS = 30_000;
  * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */
 export function answerFor(outcome: Outcome<unknown>): Response {
-  return responseWithAdvice(outcome, REASONS.succeeded);
+  return responseWithAdvice(outcome, SKIP_MESSAGES.succeeded);
 }
 
 /** `answerFor` with a custom 409 message, because the way to run a job manually depends on the platform. */
@@ -41,7 +41,7 @@ export function responseWithAdvice(outcome: Outcome<unknown>, advice: string): R
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
   if (isDone(outcome))
-    return jsonResponse(200, { ...body, ...("result" in outcome && asJson(outcome.result)) });
+    return jsonResponse(200, { ...body, ...("result" in outcome && toJsonSafeResult(outcome.result)) });
   if (outcome.outcome !== "skipped") return jsonResponse(500, body);
   if (outcome.why === "succeeded")
     return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: advice });
@@ -50,7 +50,7 @@ export function responseWithAdvice(outcome: Outcome<unknown>, advice: string): R
 }
 
 export function jsonResponse(status: number, body: object, headers: Record<string, string> = {}): Response {
-  return Response.json(body, { status, headers: { ...NO_STORE, ...headers } });
+  return Response.json(body, { status, headers: { ...NO_STORE_HEADERS, ...headers } });
 }
 
 /**
@@ -65,7 +65,7 @@ export function holdfastErrorResponse(job: string, error: unknown): Response {
 }
 
 /** The work is done, so an unserializable result must not cause an error response. */
-function asJson(result: unknown): object {
+function toJsonSafeResult(result: unknown): object {
   try {
     return JSON.parse(
       JSON.stringify({ result }, (_, value) => (typeof value === "bigint" ? String(value) : value)),
@@ -96,7 +96,7 @@ export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
   if (outcome.outcome === "skipped")
     throw new HoldfastError(
       outcome.why === "succeeded" ? "refused" : "timeout",
-      `${subject} is not done: ${REASONS[outcome.why]}`,
+      `${subject} is not done: ${SKIP_MESSAGES[outcome.why]}`,
     );
   const error = "error" in outcome ? outcome.error : undefined;
   if (error instanceof Error) throw error;

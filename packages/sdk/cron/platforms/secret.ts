@@ -16,11 +16,11 @@ export async function carriesSecret(request: Request, secret: string | undefined
 }
 
 async function hasBearerToken(headers: Headers, secret: string | undefined): Promise<boolean> {
-  const received = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
+  const receivedToken = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
   // If the variable isn't set, reject everyone instead of accepting an empty secret.
-  if (!secret || received === undefined) return false;
+  if (!secret || receivedToken === undefined) return false;
   // Digests have equal length, and the position where they differ reveals nothing about the secret.
-  const [expectedDigest, receivedDigest] = await Promise.all([sha256(secret), sha256(received)]);
+  const [expectedDigest, receivedDigest] = await Promise.all([sha256(secret), sha256(receivedToken)]);
   return sameDigest(expectedDigest, receivedDigest);
 }
 
@@ -32,8 +32,10 @@ export function readSecrets(sources: readonly object[]): string[] {
   for (const variables of sources) {
     const unquoted = readVariable(variables, "CRON_SECRET");
     if (!unquoted) continue;
-    const { CRON_SECRET: stored } = variables as { readonly CRON_SECRET?: unknown };
-    return typeof stored === "string" && stored.trim() !== unquoted ? [unquoted, stored.trim()] : [unquoted];
+    const { CRON_SECRET: rawSecret } = variables as { readonly CRON_SECRET?: unknown };
+    return typeof rawSecret === "string" && rawSecret.trim() !== unquoted
+      ? [unquoted, rawSecret.trim()]
+      : [unquoted];
   }
   return [];
 }

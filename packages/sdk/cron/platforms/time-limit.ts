@@ -1,7 +1,7 @@
 import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
-import { longestHoldMs, splitBudget } from "../../runs/attempt/budget.ts";
+import { maxHoldWithinBudget, splitBudget } from "../../runs/attempt/budget.ts";
 import type { CommonOptions } from "../../runs/attempt/options.ts";
 import { DAY_MS } from "../../runs/validate.ts";
 
@@ -14,7 +14,7 @@ const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 export interface TimeLimit {
   readonly ms: number;
   /** The setting that gives the work more time. */
-  readonly setting: string;
+  readonly settingName: string;
 }
 
 export type Stage = "connecting" | "waiting" | "running";
@@ -27,7 +27,7 @@ export type Stage = "connecting" | "waiting" | "running";
  * that gives up is lost. The wait always ends a little before `abortBeforeLimit` aborts, so a run doesn't start just as
  * it's being aborted.
  */
-export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
+export function waitMsForLimit({ ms }: TimeLimit, defaultLimitMs: number): number {
   return Math.floor(Math.min(Math.max(ms, defaultLimitMs) / 2, ms - 2 * stopMarginMs(ms)));
 }
 
@@ -36,9 +36,9 @@ export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
  * If the lock expired sooner, a duplicate could start while the function is still working. It's never below
  * `defaultMs`, which the other options were validated against.
  */
-export function holdUntil({ ms }: TimeLimit, defaultMs: number, options: CommonOptions): number {
+export function maxHoldMsForLimit({ ms }: TimeLimit, defaultMs: number, options: CommonOptions): number {
   const { maxRequests, ttlMs = Number.POSITIVE_INFINITY } = options;
-  const renewableMs = longestHoldMs(splitBudget(maxRequests), ttlMs);
+  const renewableMs = maxHoldWithinBudget(splitBudget(maxRequests), ttlMs);
   return ms > defaultMs ? Math.min(Math.ceil(ms), renewableMs, DAY_MS) : defaultMs;
 }
 
@@ -53,23 +53,23 @@ export function abortBeforeLimit(
   stage: () => Stage,
 ): ReturnType<typeof combineSignals> {
   if (limit === undefined) return combineSignals(callerSignal);
-  const timeUp = new AbortController();
-  const stopped = new AbortController();
-  sleep(clock, limit.ms - stopMarginMs(limit.ms), stopped.signal).then(
-    () => timeUp.abort(limitError(limit, stage())),
+  const timeoutController = new AbortController();
+  const stopController = new AbortController();
+  sleep(clock, limit.ms - stopMarginMs(limit.ms), stopController.signal).then(
+    () => timeoutController.abort(limitError(limit, stage())),
     () => {},
   );
-  const abort = combineSignals(callerSignal, timeUp.signal);
+  const abort = combineSignals(callerSignal, timeoutController.signal);
   return {
     signal: abort.signal,
     stop() {
-      stopped.abort();
+      stopController.abort();
       abort.stop();
     },
   };
 }
 
-function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
+function limitError({ ms, settingName }: TimeLimit, stage: Stage): HoldfastError {
   const advice = {
     connecting: "The handler didn't start, because the database didn't respond. Check that it's reachable",
     waiting: "The handler didn't start, because another run held the lock. Lower waitMs",
@@ -78,6 +78,6 @@ function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
   return new HoldfastError(
     stage === "connecting" ? "unavailable" : "timeout",
     `this invocation is about to reach its ${ms} ms time limit. ${advice} or, if the platform allows more time, ` +
-      `raise ${setting}.`,
+      `raise ${settingName}.`,
   );
 }

@@ -9,9 +9,11 @@ interface Globals {
  * Returns the time until Vercel terminates the current request, if known. `getDeadline()` in `@vercel/functions` reads
  * the same field.
  */
-export function findTimeLimit(): TimeLimit | undefined {
+export function findVercelTimeLimit(): TimeLimit | undefined {
   const context = (globalThis as unknown as Globals)[Symbol.for("@vercel/request-context")]?.get?.();
   const remainingMs = new Date(context?.deadline ?? Number.NaN).getTime() - Date.now();
   // This code is still running, so a past deadline isn't being enforced.
-  return remainingMs > 0 ? { ms: Math.min(remainingMs, MAX_TIMER_MS), setting: "maxDuration" } : undefined;
+  return remainingMs > 0
+    ? { ms: Math.min(remainingMs, MAX_TIMER_MS), settingName: "maxDuration" }
+    : undefined;
 }

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import { HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
 import type { Schedule } from "./schedule.ts";
-import { createTimes, type Times } from "./scheduled-times.ts";
+import { createScheduledTimes, type ScheduledTimes } from "./scheduled-times.ts";
 
 /** A run that starts later than this was started manually, retried, or fired in another time zone. */
 export const MAX_TYPICAL_DELAY_MS = HOUR_MS;
@@ -18,7 +18,7 @@ const MIN_DEFAULT_SKEW_MS = 5000;
  * @param skewMs - Default: one second per minute of the interval, from 5 to 60 seconds.
  * @throws HoldfastError `invalid-argument` if the schedule has no time in the past.
  */
-export function deriveTime(times: Times, nowMs: number, skewMs?: number): number {
+export function deriveTime(times: ScheduledTimes, nowMs: number, skewMs?: number): number {
   const latest = times.atOrBefore(nowMs);
   const next = times.after(nowMs);
   if (next !== undefined) {
@@ -36,29 +36,29 @@ export function deriveTime(times: Times, nowMs: number, skewMs?: number): number
  * with `* 9 * * *`, the long gap before 9:00 would allow so much skew that a delivery at 8:59 would count as the 9:00
  * run.
  */
-function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): number {
+function defaultSkewMs(times: ScheduledTimes, time: number, intervalBeforeMs: number): number {
   const intervalAfterMs = (times.after(time) ?? Number.POSITIVE_INFINITY) - time;
   const skewMs = Math.min(intervalBeforeMs, intervalAfterMs) / 60;
   return Math.min(Math.max(skewMs, MIN_DEFAULT_SKEW_MS), MAX_DEFAULT_SKEW_MS);
 }
 
 /**
- * Returns the scheduled time matching `namedMs`, or `undefined` if none does. `namedMs` may be some seconds past the
+ * Returns the scheduled time matching `reportedMs`, or `undefined` if none does. `reportedMs` may be some seconds past the
  * scheduled time, because schedulers may include their delay in firing.
  */
-export function matchTime(schedule: Schedule, namedMs: number): number | undefined {
-  const latest = schedule.atOrBefore(namedMs);
-  if (latest === undefined || latest === namedMs) return latest;
-  return deriveFiring(schedule, namedMs, 0) === latest ? latest : undefined;
+export function matchTime(schedule: Schedule, reportedMs: number): number | undefined {
+  const latest = schedule.atOrBefore(reportedMs);
+  if (latest === undefined || latest === reportedMs) return latest;
+  return deriveTriggerTime(schedule, reportedMs, 0) === latest ? latest : undefined;
 }
 
 /**
  * Returns the instant that a delivery at `nowMs` was fired for, without knowing the scheduler's time zone. Zones differ
  * by whole minutes, so any minute could be due, and only the schedule's seconds field is used.
  */
-export function deriveFiring({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
+export function deriveTriggerTime({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
   const fields = text.split(" ");
   const hasSeconds = fields.length > 5 && !text.startsWith("cron(");
-  const inEveryMinute = createTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
-  return deriveTime(inEveryMinute, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
+  const everyMinute = createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
+  return deriveTime(everyMinute, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
 }

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import { checkOneOf } from "../../runs/validate.ts";
 import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
-import { tidy } from "./normalize.ts";
+import { normalizeText } from "./normalize.ts";
 
 /**
  * How to interpret a cron expression.
@@ -16,7 +16,7 @@ export type ScheduleDialect = "cron" | "cloudflare" | "deno" | "aws" | "quartz";
 
 export interface Dialect {
   /** The field order for each supported field count. */
-  readonly forms: readonly (readonly Field[])[];
+  readonly layouts: readonly (readonly Field[])[];
   /** The field count, for error messages. */
   readonly count: string;
   /** Whether Quartz rules apply: Sunday is 1, and `?` and wraparound ranges such as FRI-MON are allowed. */
@@ -24,25 +24,45 @@ export interface Dialect {
   readonly utcOnly: boolean;
 }
 
-const FIVE: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week"];
-const SIX: readonly Field[] = ["second", "minute", "hour", "day of month", "month", "day of week"];
-const SIX_TO_YEAR: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week", "year"];
-const SEVEN: readonly Field[] = ["second", "minute", "hour", "day of month", "month", "day of week", "year"];
+const FIVE_FIELDS: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week"];
+const FIELDS_WITH_SECONDS: readonly Field[] = [
+  "second",
+  "minute",
+  "hour",
+  "day of month",
+  "month",
+  "day of week",
+];
+const FIELDS_WITH_YEAR: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week", "year"];
+const SEVEN_FIELDS: readonly Field[] = [
+  "second",
+  "minute",
+  "hour",
+  "day of month",
+  "month",
+  "day of week",
+  "year",
+];
 
-const TRIGGERS: Dialect = { forms: [FIVE], count: "5", quartz: true, utcOnly: true };
+const CLOUDFLARE_DENO_DIALECT: Dialect = { layouts: [FIVE_FIELDS], count: "5", quartz: true, utcOnly: true };
 
-export const DIALECT: Readonly<Record<ScheduleDialect, Dialect>> = {
-  cron: { forms: [FIVE, SIX], count: "5 (or 6, with seconds first)", quartz: false, utcOnly: false },
-  cloudflare: TRIGGERS,
-  deno: TRIGGERS,
+export const DIALECTS: Readonly<Record<ScheduleDialect, Dialect>> = {
+  cron: {
+    layouts: [FIVE_FIELDS, FIELDS_WITH_SECONDS],
+    count: "5 (or 6, with seconds first)",
+    quartz: false,
+    utcOnly: false,
+  },
+  cloudflare: CLOUDFLARE_DENO_DIALECT,
+  deno: CLOUDFLARE_DENO_DIALECT,
   aws: {
-    forms: [SIX_TO_YEAR],
+    layouts: [FIELDS_WITH_YEAR],
     count: "6 (with the year last)",
     quartz: true,
     utcOnly: false,
   },
   quartz: {
-    forms: [SIX, SEVEN],
+    layouts: [FIELDS_WITH_SECONDS, SEVEN_FIELDS],
     count: "6 (with seconds first) or 7 (plus the year)",
     quartz: true,
     utcOnly: false,
@@ -51,14 +71,14 @@ export const DIALECT: Readonly<Record<ScheduleDialect, Dialect>> = {
 
 /** Converts the fields to a croner expression, with seconds first and the year last, if present. */
 export function toCroner(dialect: Dialect, names: readonly Field[], fields: readonly string[]): string {
-  const written = fields.map((field, i) =>
+  const translated = fields.map((field, i) =>
     dialect.quartz
       ? translateQuartz(names[i] ?? "year", field.toUpperCase())
       : translateCron(names[i] ?? "year", field),
   );
-  if (names.at(-1) !== "year") return written.join(" ");
+  if (names.at(-1) !== "year") return translated.join(" ");
   const seconds = names[0] === "second" ? [] : ["0"];
-  return [...seconds, ...written].join(" ").replace(/^0 (.*) \*$/, "$1");
+  return [...seconds, ...translated].join(" ").replace(/^0 (.*) \*$/, "$1");
 }
 
 export interface Expression {
@@ -77,23 +97,23 @@ const MAX_LENGTH = 256;
  * @throws HoldfastError `invalid-argument` for an invalid or ambiguous expression.
  */
 export function readExpression(schedule: unknown, dialect: ScheduleDialect | undefined): Expression {
-  if (dialect !== undefined) checkOneOf("dialect", dialect, Object.keys(DIALECT));
+  if (dialect !== undefined) checkOneOf("dialect", dialect, Object.keys(DIALECTS));
   if (typeof schedule !== "string" || schedule.length === 0 || schedule.length > MAX_LENGTH)
     throw invalid(`schedule must be a cron expression of 1 to ${MAX_LENGTH} characters, such as 0 2 * * *.`);
-  const [, zone, text = ""] = /^(?:(?:CRON_)?TZ=(\S+) )?(.*)$/.exec(tidy(schedule)) ?? [];
+  const [, zone, text = ""] = /^(?:(?:CRON_)?TZ=(\S+) )?(.*)$/.exec(normalizeText(schedule)) ?? [];
   if (/^(rate\(|at\(|@every |@reboot$)/i.test(text))
     throw invalid(
       `schedule ${text} has no fixed times: omit "schedule" and pass the event's time or ID as "occurrence".`,
     );
-  const aws = /^cron\((.*)\)$/i.exec(text)?.[1];
-  const fields = (aws ?? text).trim().split(" ");
-  const known = aws === undefined ? (dialect ?? detectDialect(fields)) : "aws";
-  const names = text.startsWith("@") ? [] : nameFields(DIALECT[known], fields);
-  return { dialect: known, fields, names, timeZone: zone };
+  const awsExpression = /^cron\((.*)\)$/i.exec(text)?.[1];
+  const fields = (awsExpression ?? text).trim().split(" ");
+  const resolvedDialect = awsExpression === undefined ? (dialect ?? detectDialect(fields)) : "aws";
+  const names = text.startsWith("@") ? [] : getFieldNames(DIALECTS[resolvedDialect], fields);
+  return { dialect: resolvedDialect, fields, names, timeZone: zone };
 }
 
-function nameFields({ forms, count }: Dialect, fields: readonly string[]): readonly Field[] {
-  const names = forms.find(({ length }) => length === fields.length);
+function getFieldNames({ layouts, count }: Dialect, fields: readonly string[]): readonly Field[] {
+  const names = layouts.find(({ length }) => length === fields.length);
   if (!names)
     throw invalid(
       `schedule is invalid: it has ${fields.length} field${fields.length === 1 ? "" : "s"} but needs ${count}.`,
@@ -107,11 +127,17 @@ function nameFields({ forms, count }: Dialect, fields: readonly string[]): reado
  * if they include `?`, or if they have no numeric weekdays, as in the stored form of a Quartz expression.
  */
 function detectDialect(fields: readonly string[]): ScheduleDialect {
-  const places = fields.flatMap((field, i) => (field === "?" ? [i] : []));
-  if (fields.length === 6 && places.length > 0 && places.every((i) => i === 2 || i === 4)) return "aws";
-  if (fields.length === 7 && (places.length > 0 || !hasNumberedDays(fields[5] ?? ""))) return "quartz";
+  const questionMarkIndexes = fields.flatMap((field, i) => (field === "?" ? [i] : []));
+  if (
+    fields.length === 6 &&
+    questionMarkIndexes.length > 0 &&
+    questionMarkIndexes.every((i) => i === 2 || i === 4)
+  )
+    return "aws";
+  if (fields.length === 7 && (questionMarkIndexes.length > 0 || !hasNumberedDays(fields[5] ?? "")))
+    return "quartz";
   const days = fields.at(-1) ?? "";
-  if (places.length > 0 && hasNumberedDays(days)) throw ambiguousDays(days);
+  if (questionMarkIndexes.length > 0 && hasNumberedDays(days)) throw ambiguousDaysError(days);
   return "cron";
 }
 
@@ -119,14 +145,14 @@ export function hasNumberedDays(days: string): boolean {
   return /\d/.test(days.replace(/[#/]\d+/g, ""));
 }
 
-export function ambiguousDays(days: string): Error {
-  const fromOne = translateQuartz(WEEKDAY, days);
-  const fromZero = translateQuartz(
+export function ambiguousDaysError(days: string): Error {
+  const oneBasedDays = translateQuartz(WEEKDAY, days);
+  const zeroBasedDays = translateQuartz(
     WEEKDAY,
     days.replace(/(?<![#/])\d/g, (day) => String((Number(day) % 7) + 1)),
   );
   return invalid(
-    `schedule has ambiguous weekdays: ${days} means ${fromZero} in cron, but ${fromOne} for Cloudflare, Deno, AWS and Quartz. ` +
+    `schedule has ambiguous weekdays: ${days} means ${zeroBasedDays} in cron, but ${oneBasedDays} for Cloudflare, Deno, AWS and Quartz. ` +
       "Use day names, or set dialect.",
   );
 }

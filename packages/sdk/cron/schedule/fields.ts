@@ -14,7 +14,7 @@ const LIMITS: Readonly<Record<Field, readonly [number, number]>> = {
 export const WEEKDAY = "day of week";
 const DAYS = ["SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT"];
 const MONTHS = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
-const PART = /^(\*|[A-Z0-9]+)(?:-([A-Z0-9]+))?(?:\/(\d+))?$/;
+const PART_PATTERN = /^(\*|[A-Z0-9]+)(?:-([A-Z0-9]+))?(?:\/(\d+))?$/;
 
 /**
  * Translates a Quartz, Cloudflare, Deno, or AWS field to cron(8). Weekdays become names, because these services number
@@ -25,8 +25,9 @@ export function translateQuartz(field: Field, text: string): string {
   if (field === "day of week") {
     // L: the last day of the week. 6L: the last Friday of the month. 2#1: its first Monday.
     if (text === "L") return "SAT";
-    const special = /^([A-Z]{3}|[1-7])(L|#[1-5])$/.exec(text);
-    if (special) return `${DAYS[readValue(WEEKDAY, special[1] ?? "") - 1] ?? special[1]}${special[2]}`;
+    const specialMatch = /^([A-Z]{3}|[1-7])(L|#[1-5])$/.exec(text);
+    if (specialMatch)
+      return `${DAYS[readValue(WEEKDAY, specialMatch[1] ?? "") - 1] ?? specialMatch[1]}${specialMatch[2]}`;
   }
   return text
     .split(",")
@@ -35,23 +36,23 @@ export function translateQuartz(field: Field, text: string): string {
 }
 
 function translatePart(field: Field, part: string): string {
-  const [, from = "", to, every] = PART.exec(part) ?? [];
+  const [, from = "", to, stepText] = PART_PATTERN.exec(part) ?? [];
   const [min, max] = LIMITS[field];
   if (from === "*") return part;
   const first = readValue(field, from);
-  const last = to === undefined ? (every === undefined ? first : max) : readValue(field, to);
+  const last = to === undefined ? (stepText === undefined ? first : max) : readValue(field, to);
   // The parser would accept weekday 0, so make invalid weekdays unparsable.
   if (!(first >= min && first <= max && last >= min && last <= max))
     return field === WEEKDAY ? `unknown_${part}` : part;
-  const step = Number(every ?? 1);
-  const write = (value: number) => (field === "day of week" ? (DAYS[value - 1] ?? "") : String(value));
-  if (first === last) return write(first);
-  if (first <= last && step === 1) return `${write(first)}-${write(last)}`;
+  const step = Number(stepText ?? 1);
+  const formatValue = (value: number) => (field === "day of week" ? (DAYS[value - 1] ?? "") : String(value));
+  if (first === last) return formatValue(first);
+  if (first <= last && step === 1) return `${formatValue(first)}-${formatValue(last)}`;
   if (first === min && last === max) return `*/${step}`;
-  return listRange(first, last, step, [min, max]).map(write).join(",") || part;
+  return expandRange(first, last, step, [min, max]).map(formatValue).join(",") || part;
 }
 
-function listRange(
+function expandRange(
   first: number,
   last: number,
   step: number,
@@ -70,7 +71,7 @@ function readValue(field: Field, text: string): number {
   return index < 0 ? (/^\d+$/.test(text) ? Number(text) : Number.NaN) : index + 1;
 }
 
-const FULL_NAME =
+const FULL_NAME_PATTERN =
   /\b(?:(?:sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi;
 
 /**
@@ -83,28 +84,28 @@ export function translateCron(field: Field, text: string): string {
   if (field === WEEKDAY && text.startsWith("+")) return `+${translateCron(field, text.slice(1))}`;
   const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
   const translateStep = (part: string) => {
-    const [, from, to, step] = PART.exec(part.toUpperCase()) ?? [];
+    const [, from, to, step] = PART_PATTERN.exec(part.toUpperCase()) ?? [];
     if (from === undefined || step === undefined) return part;
     if (Number(step) > max - min + 1) return from === "*" ? String(min) : from;
     return from === "*" || to !== undefined ? part : `${from}-${max}/${step}`;
   };
-  const parts = text.replace(FULL_NAME, (name) => name.slice(0, 3)).split(",");
-  return parts.map((part) => listIfWrapping(field, part) ?? translateStep(part)).join(",");
+  const parts = text.replace(FULL_NAME_PATTERN, (name) => name.slice(0, 3)).split(",");
+  return parts.map((part) => expandWrappingRange(field, part) ?? translateStep(part)).join(",");
 }
 
 /** Returns a range such as `22-2` or `FRI-MON` as a list, and `undefined` for anything else. */
-function listIfWrapping(field: Field, part: string): string | undefined {
-  const [, from = "", to = "", step = 1] = PART.exec(part.toUpperCase()) ?? [];
+function expandWrappingRange(field: Field, part: string): string | undefined {
+  const [, from = "", to = "", step = 1] = PART_PATTERN.exec(part.toUpperCase()) ?? [];
   // Croner reads SUN as 7 at the end of a range, and as 0 at its start.
   if (to === "SUN") return from === "SUN" ? "SUN" : undefined;
   const [min, max] = field === WEEKDAY ? [0, 6] : LIMITS[field];
-  const read = (text: string) =>
+  const parseValue = (text: string) =>
     field === WEEKDAY && DAYS.includes(text) ? DAYS.indexOf(text) : readValue(field, text);
-  const [first, last] = [read(from), read(to)];
+  const [first, last] = [parseValue(from), parseValue(to)];
   // 7 is Sunday too, so `7-2` is `0-2`.
   const isFromSunday = field === WEEKDAY && first === 7 && last < first;
   if (!(isFromSunday || (min <= last && last < first && first <= max))) return undefined;
   // Write weekdays as names, because stored expressions are parsed without a dialect.
-  const write = (value: number) => (field === WEEKDAY ? DAYS[value] : value);
-  return listRange(first, last, Number(step), [min, max]).map(write).join(",") || undefined;
+  const formatValue = (value: number) => (field === WEEKDAY ? DAYS[value] : value);
+  return expandRange(first, last, Number(step), [min, max]).map(formatValue).join(",") || undefined;
 }

@@ -12,14 +12,16 @@ const LEGACY_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)
  * Returns the names those builds used for `task`, if they differ.
  *
  * @param job - The job as the caller passed it.
- * @param given - The occurrence as the caller passed it. Occurrences derived from a schedule haven't changed.
+ * @param inputOccurrence - The occurrence as the caller passed it. Occurrences derived from a schedule haven't changed.
  */
 export function legacyTask(
   task: JobTask,
   job: string,
-  given: Date | string = task.occurrence,
+  inputOccurrence: Date | string = task.occurrence,
 ): JobTask | undefined {
   const occurrence =
-    typeof given === "string" && !LEGACY_TIME.test(given) ? given : new Date(given).toISOString();
+    typeof inputOccurrence === "string" && !LEGACY_TIME.test(inputOccurrence)
+      ? inputOccurrence
+      : new Date(inputOccurrence).toISOString();
   return job === task.job && occurrence === task.occurrence ? undefined : { job, occurrence };
 }

@@ -19,9 +19,9 @@ export interface JobTask {
  *
  * @throws HoldfastError `invalid-argument` if it's invalid or in the future.
  */
-export function namedOccurrence(given: Date | string, latestMs: number): Occurrence {
-  const scheduledAt = readTime(given);
-  if (scheduledAt === undefined) return { id: checkId(given as string), scheduledAt };
+export function parseOccurrence(input: Date | string, latestMs: number): Occurrence {
+  const scheduledAt = readTime(input);
+  if (scheduledAt === undefined) return { id: checkId(input as string), scheduledAt };
   const id = new Date(scheduledAt).toISOString();
   if (scheduledAt > latestMs)
     throw invalid(
@@ -31,23 +31,24 @@ export function namedOccurrence(given: Date | string, latestMs: number): Occurre
 }
 
 /** Returns the time in milliseconds, or `undefined` for an ID. */
-function readTime(given: unknown): number | undefined {
-  if (given instanceof Date) {
-    const ms = given.getTime();
+function readTime(input: unknown): number | undefined {
+  if (input instanceof Date) {
+    const ms = input.getTime();
     if (!Number.isSafeInteger(ms) || ms < 0) throw invalid("occurrence must be a valid Date after 1970.");
     return ms;
   }
-  if (typeof given !== "string" || given.length > TASK_LIMITS.occurrenceLength) throw noOccurrence();
-  return parseTime(given);
+  if (typeof input !== "string" || input.length > TASK_LIMITS.occurrenceLength)
+    throw invalidOccurrenceError();
+  return parseTime(input);
 }
 
-function checkId(given: string): string {
-  const id = given.normalize("NFC").trim();
-  if (!/^[^\p{Cc}\p{Cs}]+$/u.test(id)) throw noOccurrence();
+function checkId(input: string): string {
+  const id = input.normalize("NFC").trim();
+  if (!/^[^\p{Cc}\p{Cs}]+$/u.test(id)) throw invalidOccurrenceError();
   return id;
 }
 
-function noOccurrence(): Error {
+function invalidOccurrenceError(): Error {
   return invalid(
     `occurrence must be a Date, an ISO time, or an ID of 1 to ${TASK_LIMITS.occurrenceLength} UTF-16 code units without control characters.`,
   );
@@ -63,6 +64,6 @@ export function occurrenceOfTick(wallMs: number): Occurrence {
 }
 
 /** The occurrence is named after the minute, so a retried request doesn't run twice. */
-export function occurrenceByHand(wallMs: number): string {
+export function manualOccurrence(wallMs: number): string {
   return `by hand ${new Date(wallMs).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
 }

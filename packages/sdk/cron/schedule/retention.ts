@@ -1,17 +1,19 @@
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import { DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
-import { parseStored, type Schedule, timesBetween } from "./schedule.ts";
+import { parseStoredSchedule, type Schedule, timesBetween } from "./schedule.ts";
 
 const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;
 /** A scheduled job's history is kept at least this long after a run. */
-export const LISTED_AS_MISSED_MS = 90 * DAY_MS;
-const TIMES_REMEMBERED = 5;
+export const HISTORY_RETENTION_MS = 90 * DAY_MS;
+const RETAINED_OCCURRENCES = 5;
 
 /** The default spans several scheduled runs, so a monthly run is kept for more than a month. */
 export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: number): number {
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
   const { max } = TASK_LIMITS.keepForMs;
-  const last = timesBetween(schedule, scheduledAt, scheduledAt + max, TIMES_REMEMBERED)[TIMES_REMEMBERED - 1];
+  const last = timesBetween(schedule, scheduledAt, scheduledAt + max, RETAINED_OCCURRENCES)[
+    RETAINED_OCCURRENCES - 1
+  ];
   return last === undefined ? max : Math.max(last - scheduledAt, MIN_OCCURRENCE_KEEP_MS);
 }
 
@@ -19,12 +21,12 @@ export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: numbe
  * Minimum time a job stays listed after a run. It's independent of `keepForMs`, because the status must outlive
  * results. A scheduled job stays listed for 90 days after its first missed run.
  */
-export function listedForMs(run: Pick<BeginAsk, "schedule" | "timeZone" | "scheduledAt">): number {
-  const schedule = parseStored(run);
+export function listingRetentionMs(run: Pick<BeginAsk, "schedule" | "timeZone" | "scheduledAt">): number {
+  const schedule = parseStoredSchedule(run);
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
   // A run identified by an ID has no scheduled time to measure from, so use the schedule's first interval. It doesn't
   // matter which interval is used.
   const from = run.scheduledAt ?? schedule.after(0) ?? 0;
   const untilNextMs = (schedule.after(from) ?? from) - from;
-  return untilNextMs + LISTED_AS_MISSED_MS;
+  return untilNextMs + HISTORY_RETENTION_MS;
 }

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import {
-  ambiguousDays,
-  DIALECT,
+  ambiguousDaysError,
+  DIALECTS,
   type Expression,
   hasNumberedDays,
   readExpression,
@@ -9,11 +9,11 @@ import {
   type ScheduleDialect,
   toCroner,
 } from "./expression.ts";
-import { createTimes, type Times } from "./scheduled-times.ts";
+import { createScheduledTimes, type ScheduledTimes } from "./scheduled-times.ts";
 import { checkZone } from "./time-zone.ts";
 
 /** When a job is due: a cron expression in a time zone. */
-export interface Schedule extends Times {
+export interface Schedule extends ScheduledTimes {
   /** The stored form of the expression, which can be parsed without a dialect. */
   readonly text: string;
   readonly timeZone: string;
@@ -29,13 +29,13 @@ export interface ScheduleOptions {
    * Whether the caller identifies the run by a time or an ID, or `undefined` if the run is derived from the expression.
    * A time implies that the runtime's built-in scheduler fired it, and an ID implies that an outside service did.
    */
-  readonly knownBy?: "time" | "id" | undefined;
+  readonly identifiedBy?: "time" | "id" | undefined;
 }
 
 /** Cached because each delivery parses its schedule several times and croner is slow. Schedules are stateless. */
-const parsed = /* @__PURE__ */ new Map<string, Schedule>();
+const scheduleCache = /* @__PURE__ */ new Map<string, Schedule>();
 /** Limits the cache, because the lock service parses every job's schedule. */
-const MAX_PARSED = 100;
+const MAX_CACHED_SCHEDULES = 100;
 
 /**
  * Parses a cron expression in its dialect, or a nickname such as `@daily`.
@@ -47,26 +47,26 @@ const MAX_PARSED = 100;
  * @throws HoldfastError `invalid-argument`, naming the invalid or ambiguous field.
  */
 export function parseSchedule(schedule: string, options: ScheduleOptions = {}): Schedule {
-  const expression = read(schedule, options);
+  const expression = resolveExpression(schedule, options);
   const timeZone = chooseZone(expression, options.timeZone);
   const key = JSON.stringify([expression, timeZone]);
-  const known = parsed.get(key) ?? createSchedule(expression, timeZone);
-  if (!parsed.has(key) && parsed.size >= MAX_PARSED) parsed.clear();
-  parsed.set(key, known);
-  return known;
+  const result = scheduleCache.get(key) ?? createSchedule(expression, timeZone);
+  if (!scheduleCache.has(key) && scheduleCache.size >= MAX_CACHED_SCHEDULES) scheduleCache.clear();
+  scheduleCache.set(key, result);
+  return result;
 }
 
 function createSchedule(expression: Expression, timeZone: string): Schedule {
-  const { text, times } = parse(expression, timeZone);
+  const { text, times } = compileExpression(expression, timeZone);
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)
     throw invalid("schedule never runs: its date doesn't exist. Check the day-of-month and month fields.");
-  const hasOwnZone = expression.timeZone !== undefined || DIALECT[expression.dialect].utcOnly;
+  const hasOwnZone = expression.timeZone !== undefined || DIALECTS[expression.dialect].utcOnly;
   return { text, timeZone, hasOwnZone, ...times };
 }
 
 /** Returns `undefined` on failure, because a newer version may have written the schedule. */
-export function parseStored(stored: {
+export function parseStoredSchedule(stored: {
   readonly schedule: string | null;
   readonly timeZone: string | null;
 }): Schedule | undefined {
@@ -79,46 +79,52 @@ export function parseStored(stored: {
 }
 
 /**
- * Reads the expression, using `knownBy` to choose a dialect if its numeric weekdays are ambiguous. That happens on
+ * Reads the expression, using `identifiedBy` to choose a dialect if its numeric weekdays are ambiguous. That happens on
  * Cloudflare and Deno, whose built-in schedulers read weekday 1 as Sunday, while most other schedulers read it as
  * Monday.
  */
-function read(schedule: string, { dialect, timeZone, knownBy }: ScheduleOptions): Expression {
+function resolveExpression(
+  schedule: string,
+  { dialect, timeZone, identifiedBy }: ScheduleOptions,
+): Expression {
   const expression = readExpression(schedule, dialect);
   const days = expression.fields[4] ?? "";
-  const plain = expression.dialect === "cron" && expression.fields.length === 5;
-  if (dialect !== undefined || !plain || timeZone !== undefined || expression.timeZone !== undefined)
+  const isStandardCron = expression.dialect === "cron" && expression.fields.length === 5;
+  if (dialect !== undefined || !isStandardCron || timeZone !== undefined || expression.timeZone !== undefined)
     return expression;
-  const own = hasNumberedDays(days) ? runtimeDialect() : undefined;
-  if (!own) return expression;
-  if (!knownBy) throw ambiguousDays(days);
-  return knownBy === "time" ? readExpression(schedule, own) : expression;
+  const builtInDialect = hasNumberedDays(days) ? runtimeDialect() : undefined;
+  if (!builtInDialect) return expression;
+  if (!identifiedBy) throw ambiguousDaysError(days);
+  return identifiedBy === "time" ? readExpression(schedule, builtInDialect) : expression;
 }
 
-function chooseZone({ dialect, timeZone: inFront }: Expression, given: string | undefined): string {
-  const zone = checkZone(given ?? inFront ?? "UTC");
-  if (given !== undefined && inFront !== undefined && checkZone(inFront) !== zone)
-    throw invalid(`schedule has the time zone ${inFront}, but timeZone is ${zone}: set only one of them.`);
-  if (DIALECT[dialect].utcOnly && !/^(etc\/)?(utc|gmt|uct|zulu)$/i.test(zone))
+function chooseZone({ dialect, timeZone: prefixZone }: Expression, optionZone: string | undefined): string {
+  const zone = checkZone(optionZone ?? prefixZone ?? "UTC");
+  if (optionZone !== undefined && prefixZone !== undefined && checkZone(prefixZone) !== zone)
+    throw invalid(`schedule has the time zone ${prefixZone}, but timeZone is ${zone}: set only one of them.`);
+  if (DIALECTS[dialect].utcOnly && !/^(etc\/)?(utc|gmt|uct|zulu)$/i.test(zone))
     throw invalid(`timeZone must be UTC with the ${dialect} dialect.`);
   return zone;
 }
 
-function parse(expression: Expression, timeZone: string): { text: string; times: Times } {
+function compileExpression(
+  expression: Expression,
+  timeZone: string,
+): { text: string; times: ScheduledTimes } {
   const { dialect, fields, names } = expression;
-  const open = (written: readonly string[]) => {
-    const text = names.length === 0 ? written.join(" ") : toCroner(DIALECT[dialect], names, written);
-    return { text, times: createTimes(text, timeZone, dialect === "aws" ? "aws" : "cron") };
+  const compile = (fieldValues: readonly string[]) => {
+    const text = names.length === 0 ? fieldValues.join(" ") : toCroner(DIALECTS[dialect], names, fieldValues);
+    return { text, times: createScheduledTimes(text, timeZone, dialect === "aws" ? "aws" : "cron") };
   };
   try {
-    const { text, times } = open(fields);
+    const { text, times } = compile(fields);
     return { text: storedText(dialect, fields, text), times };
   } catch {
     if (names.length === 0)
       throw invalid(
         `schedule ${JSON.stringify(fields.join(" "))} isn't a known alias like @hourly, @daily, or @weekly.`,
       );
-    throw invalid(`schedule is invalid: ${describeMistake(expression, open)}.`);
+    throw invalid(`schedule is invalid: ${describeInvalidField(expression, compile)}.`);
   }
 }
 
@@ -131,13 +137,13 @@ function storedText(dialect: ScheduleDialect, fields: readonly string[], text: s
 }
 
 /** Finds the invalid field by testing each one alone. The parser's own error refers to translated values. */
-function describeMistake(
+function describeInvalidField(
   { fields, names }: Expression,
-  open: (fields: readonly string[]) => unknown,
+  compile: (fields: readonly string[]) => unknown,
 ): string {
   for (const [i, field] of fields.entries()) {
     try {
-      open(fields.map((_, at) => (at === i ? field : "*")));
+      compile(fields.map((_, j) => (j === i ? field : "*")));
     } catch {
       return `its ${names[i] ?? "year"} field, ${JSON.stringify(field)}, is malformed or out of range`;
     }

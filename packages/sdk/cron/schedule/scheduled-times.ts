@@ -3,13 +3,13 @@ import { DAY_MS } from "../../runs/validate.ts";
 
 // Uses croner to compute an expression's scheduled times, in milliseconds since the epoch.
 
-export interface Times {
+export interface ScheduledTimes {
   after(ms: number): number | undefined;
   atOrBefore(ms: number): number | undefined;
 }
 
 /** How to handle clock changes: like cron(8), or like EventBridge, which omits skipped times and never repeats one. */
-export type ClockChanges = "cron" | "aws";
+export type DstRule = "cron" | "aws";
 
 /** `L-3` is three days before the last day of the month. `L-3W` is the nearest weekday to that. */
 const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
@@ -19,37 +19,37 @@ const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
  *
  * @throws Croner's error if the expression is invalid.
  */
-export function createTimes(text: string, timeZone: string, clockChanges: ClockChanges): Times {
+export function createScheduledTimes(text: string, timeZone: string, dstRule: DstRule): ScheduledTimes {
   const fields = text.split(" ");
   const dayField = fields.length === 5 ? 2 : 3;
   const days = fields[dayField]?.split(",") ?? [];
-  if (!days.some((day) => BEFORE_LAST_DAY.test(day))) return cronerTimes(text, timeZone, clockChanges);
+  if (!days.some((day) => BEFORE_LAST_DAY.test(day))) return cronerTimes(text, timeZone, dstRule);
   // Croner can't count from the end of a month, so build one expression per month length with explicit days.
-  const byLength = new Map<number, Times>();
-  for (const length of [28, 29, 30, 31]) {
-    const plainDays = days.flatMap((day) => countFromStart(day, length)).join(",");
-    if (plainDays === "") continue;
-    const plain = fields.map((field, i) => (i === dayField ? plainDays : field)).join(" ");
-    byLength.set(length, cronerTimes(plain, timeZone, clockChanges));
+  const timesByMonthLength = new Map<number, ScheduledTimes>();
+  for (const monthLength of [28, 29, 30, 31]) {
+    const explicitDays = days.flatMap((day) => resolveDayOfMonth(day, monthLength)).join(",");
+    if (explicitDays === "") continue;
+    const expression = fields.map((field, i) => (i === dayField ? explicitDays : field)).join(" ");
+    timesByMonthLength.set(monthLength, cronerTimes(expression, timeZone, dstRule));
   }
-  return monthByMonth(byLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
+  return combineByMonthLength(timesByMonthLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
 }
 
 /** Converts `L-3` to a day number, or drops it if the month is too short. Other days are unchanged. */
-function countFromStart(day: string, length: number): string[] {
-  const [, before, nearestWeekday] = BEFORE_LAST_DAY.exec(day) ?? [];
-  if (before === undefined) return [day];
-  return length > Number(before) ? [`${length - Number(before)}${nearestWeekday}`] : [];
+function resolveDayOfMonth(day: string, monthLength: number): string[] {
+  const [, daysBefore, nearestWeekday] = BEFORE_LAST_DAY.exec(day) ?? [];
+  if (daysBefore === undefined) return [day];
+  return monthLength > Number(daysBefore) ? [`${monthLength - Number(daysBefore)}${nearestWeekday}`] : [];
 }
 
-function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges): Times {
-  const pattern = text.startsWith("@") ? text : asFixedTimes(text, clockChanges === "aws");
+function cronerTimes(text: string, timezone: string, dstRule: DstRule): ScheduledTimes {
+  const pattern = text.startsWith("@") ? text : asFixedTimes(text, dstRule === "aws");
   // A fixed offset is much faster than a named zone, and the Workers free plan allows 10 ms of CPU time.
   const zone = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
   const cron = new Cron(pattern, { ...zone, mode: "auto", fixedTimeRule: "no-wildcard", paused: true });
   // When the clocks skip a scheduled time, croner moves it to the end of the gap, but EventBridge omits it. A moved
   // time no longer matches the pattern.
-  const isOmitted = (at: Date) => clockChanges === "aws" && !cron.match(at);
+  const isOmitted = (at: Date) => dstRule === "aws" && !cron.match(at);
   return {
     after(ms) {
       let next = cron.nextRun(new Date(ms));
@@ -67,11 +67,14 @@ function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges)
 /** Leap years can be eight years apart. */
 const MAX_MONTHS_SEARCHED = 8 * 12 + 1;
 
-function monthByMonth(byLength: ReadonlyMap<number, Times>, monthStarts: Times): Times {
+function combineByMonthLength(
+  timesByMonthLength: ReadonlyMap<number, ScheduledTimes>,
+  monthStarts: ScheduledTimes,
+): ScheduledTimes {
   function monthAt(ms: number) {
     const start = monthStarts.atOrBefore(ms) ?? 0;
     const end = monthStarts.after(ms) ?? Number.POSITIVE_INFINITY;
-    return { start, end, times: byLength.get(Math.round((end - start) / DAY_MS)) };
+    return { start, end, times: timesByMonthLength.get(Math.round((end - start) / DAY_MS)) };
   }
   return {
     after(ms) {
@@ -98,27 +101,27 @@ function monthByMonth(byLength: ReadonlyMap<number, Times>, monthStarts: Times):
 }
 
 /**
- * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `all` also expands
+ * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `expandWildcards` also expands
  * asterisks.
  */
-function asFixedTimes(text: string, all: boolean): string {
+function asFixedTimes(text: string, expandWildcards: boolean): string {
   const fields = text.split(" ");
-  const hour = fields.length - (fields.length === 7 ? 5 : 4);
-  const list = (field: string, i: number) =>
-    listSteps(all ? field.replaceAll("*", i === hour ? "0-23" : "0-59") : field);
-  return fields.map((field, i) => (i > hour ? field : list(field, i))).join(" ");
+  const hourIndex = fields.length - (fields.length === 7 ? 5 : 4);
+  const expandField = (field: string, i: number) =>
+    expandSteps(expandWildcards ? field.replaceAll("*", i === hourIndex ? "0-23" : "0-59") : field);
+  return fields.map((field, i) => (i > hourIndex ? field : expandField(field, i))).join(" ");
 }
 
-const STEPS = /(\d+)-(\d+)\/(\d+)/g;
+const STEP_RANGE = /(\d+)-(\d+)\/(\d+)/g;
 
 /**
  * Expands `0-59/15` to `0,15,30,45`. During clock changes, cron(8) treats both forms as fixed times. Croner does so
  * only for the list, and treats the step form as an interval.
  */
-function listSteps(field: string): string {
-  return field.replace(STEPS, (steps, from: string, to: string, by: string) => {
-    const [first, last, step] = [Number(from), Number(to), Number(by)];
-    if (step === 0 || last < first || last > 59) return steps;
+function expandSteps(field: string): string {
+  return field.replace(STEP_RANGE, (match, from: string, to: string, stepText: string) => {
+    const [first, last, step] = [Number(from), Number(to), Number(stepText)];
+    if (step === 0 || last < first || last > 59) return match;
     return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, i) => first + i * step).join(
       ",",
     );

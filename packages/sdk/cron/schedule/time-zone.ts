@@ -1,8 +1,8 @@
 import { invalid } from "../../core/errors.ts";
-import { tidy } from "./normalize.ts";
+import { normalizeText } from "./normalize.ts";
 
 /** IANA names that look like abbreviations but are unambiguous. */
-const SHORT_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;
+const SHORT_IANA_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;
 
 /** Suggestions for abbreviations. Platforms read some of them differently: BST as Bangladesh, AST as Alaska. */
 const SUGGESTIONS: Readonly<Record<string, string>> = {
@@ -25,10 +25,10 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 /** @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous. */
 export function checkZone(timeZone: unknown): string {
   if (timeZone === "UTC") return timeZone;
-  const zone = typeof timeZone === "string" ? tidy(timeZone) : "";
-  if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_NAMES.test(zone)) {
-    const meant = SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
-    throw invalid(`timeZone ${zone} is an abbreviation, not an IANA time zone: use ${meant}.`);
+  const zone = typeof timeZone === "string" ? normalizeText(timeZone) : "";
+  if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_IANA_NAMES.test(zone)) {
+    const suggestion = SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
+    throw invalid(`timeZone ${zone} is an abbreviation, not an IANA time zone: use ${suggestion}.`);
   }
   try {
     new Intl.DateTimeFormat("en", { timeZone: zone });

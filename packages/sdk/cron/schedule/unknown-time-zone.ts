@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
-import { deriveFiring } from "./derive-time.ts";
+import { deriveTriggerTime } from "./derive-time.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { type Schedule, timesBetween } from "./schedule.ts";
 
@@ -26,20 +26,20 @@ export function occurrenceInOtherZone(
   latest: number,
   skewMs: number | undefined,
 ): Occurrence | undefined {
-  const firing = deriveFiring(schedule, nowMs, skewMs);
-  if (firing <= latest || !mayFollowOtherFiring(schedule, firing, latest)) return undefined;
-  return { id: new Date(firing).toISOString(), scheduledAt: undefined };
+  const triggerTime = deriveTriggerTime(schedule, nowMs, skewMs);
+  if (triggerTime <= latest || !mayCollideInOtherZone(schedule, triggerTime, latest)) return undefined;
+  return { id: new Date(triggerTime).toISOString(), scheduledAt: undefined };
 }
 
 /**
- * Whether there's a time zone in which the schedule would fire at `firing`, and in which the delivery before that one
+ * Whether there's a time zone in which the schedule would fire at `triggerTime`, and in which the delivery before that one
  * would already have been attributed to `latest`.
  */
-function mayFollowOtherFiring(schedule: Schedule, firing: number, latest: number): boolean {
-  const nearby = timesBetween(schedule, firing - DAY_MS, firing + DAY_MS, MAX_NEARBY_TIMES);
-  return nearby.some((time, i) => {
-    const previous = nearby[i - 1];
-    const offsetMs = firing - time;
+function mayCollideInOtherZone(schedule: Schedule, triggerTime: number, latest: number): boolean {
+  const nearbyTimes = timesBetween(schedule, triggerTime - DAY_MS, triggerTime + DAY_MS, MAX_NEARBY_TIMES);
+  return nearbyTimes.some((time, i) => {
+    const previous = nearbyTimes[i - 1];
+    const offsetMs = triggerTime - time;
     // A delivery that's exactly an hour early also counts. When the other zone's clocks go forward, an on-time delivery
     // appears an hour early and collides with the previous delivery.
     if (offsetMs === -HOUR_MS) return true;

@@ -1,5 +1,5 @@
 import { matchTime } from "./derive-time.ts";
-import { parseSchedule, parseStored } from "./schedule.ts";
+import { parseSchedule, parseStoredSchedule } from "./schedule.ts";
 
 /**
  * Parses a schedule the way a Cron Trigger invocation does. V8 compiles croner's methods and each pattern on first use.
@@ -7,6 +7,6 @@ import { parseSchedule, parseStored } from "./schedule.ts";
  */
 export function warmUpSchedules(): void {
   const schedule = parseSchedule("*/30 3 * * *", { dialect: "cloudflare" });
-  parseStored({ schedule: schedule.text, timeZone: schedule.timeZone });
+  parseStoredSchedule({ schedule: schedule.text, timeZone: schedule.timeZone });
   matchTime(schedule, Date.UTC(2026, 0, 1, 3, 30, 1));
 }

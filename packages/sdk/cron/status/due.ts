@@ -1,7 +1,7 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { MINUTE_MS } from "../../runs/validate.ts";
 import { MAX_TYPICAL_DELAY_MS } from "../schedule/derive-time.ts";
-import { parseStored, type Schedule } from "../schedule/schedule.ts";
+import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
 
 // Shared rules that keep job status, `cron.missed`, and `onMissed` consistent.
 
@@ -15,16 +15,18 @@ export function hasStarted(run: RunRecord): boolean {
   return run.state !== "skipped";
 }
 
-export function allowedDelayMs(history: JobHistory, schedule = parseStored(history)): number {
+export function allowedDelayMs(history: JobHistory, schedule = parseStoredSchedule(history)): number {
   const { missedAfterMs, runs } = history;
   if (missedAfterMs) return missedAfterMs;
   const latest = runs.find(hasStarted);
-  const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
+  const recentRuns = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
   // Runs identified by an ID count toward the delay only if no recent run has a scheduled time. If one does, the runs
   // with an ID were started manually, so they say nothing about the scheduler's delay.
-  const ofIds = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
-  const allowedMs = recent.map((run) => {
-    const at = run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt;
+  const scheduleForIdRuns = recentRuns.every(({ scheduledAt }) => scheduledAt === null)
+    ? parseStoredSchedule(history)
+    : undefined;
+  const allowedMs = recentRuns.map((run) => {
+    const at = run.scheduledAt ?? scheduleForIdRuns?.atOrBefore(effectiveRunTime(run)) ?? run.startedAt;
     return allowanceMs(at, run.startedAt - at, schedule);
   });
   return Math.max(MINUTE_MS, ...allowedMs);
@@ -38,8 +40,10 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
 function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined): number {
   // One minute is always allowed, so most runs can skip the schedule search.
   if (2 * delayMs <= MINUTE_MS || delayMs > MAX_TYPICAL_DELAY_MS) return 0;
-  const neighbours = [schedule?.atOrBefore(at - 1), schedule?.after(at)].filter((time) => time !== undefined);
-  const intervalMs = Math.min(...neighbours.map((time) => Math.abs(time - at)));
+  const adjacentTimes = [schedule?.atOrBefore(at - 1), schedule?.after(at)].filter(
+    (time) => time !== undefined,
+  );
+  const intervalMs = Math.min(...adjacentTimes.map((time) => Math.abs(time - at)));
   return delayMs < intervalMs ? Math.min(2 * delayMs, intervalMs) : 0;
 }
 
@@ -47,12 +51,15 @@ function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined
  * Returns the time used to place a run on the schedule: the run belongs to the latest scheduled time at or before it.
  * For a run identified by an ID, it's based on when the run started.
  */
-export function runTime({ scheduledAt, startedAt }: Pick<RunRecord, "scheduledAt" | "startedAt">): number {
+export function effectiveRunTime({
+  scheduledAt,
+  startedAt,
+}: Pick<RunRecord, "scheduledAt" | "startedAt">): number {
   return scheduledAt ?? startedAt + SKEW_MS;
 }
 
 /**
- * Whether this entry shows a success for its `runTime`. A delivery skipped as already succeeded counts only if it has a
+ * Whether this entry shows a success for its `effectiveRunTime`. A delivery skipped as already succeeded counts only if it has a
  * scheduled time. With only an ID, it could be a duplicate of any earlier run.
  */
 export function showsSuccess({ state, why, scheduledAt }: RunRecord): boolean {

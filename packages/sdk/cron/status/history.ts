@@ -5,21 +5,21 @@ import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts
 import type { Context } from "../../runs/context.ts";
 import { checkJob, TASK_LIMITS } from "../../runs/validate.ts";
 import { legacyTask } from "../schedule/legacy.ts";
-import { type JobTask, namedOccurrence } from "../schedule/occurrence.ts";
+import { type JobTask, parseOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
   { commands }: Context,
-  given: string,
+  name: string,
   options: { readonly limit?: number } = {},
 ): Promise<readonly RunRecord[]> {
-  const job = checkJob(given);
+  const job = checkJob(name);
   const { limit = 50 } = checkKnown(options, ["limit"], "history option");
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
   // Legacy: b1fa972 may have stored the job under its unnormalized name.
-  const found =
-    runs.length > 0 || job === given ? runs : (await commands.history({ job: given, limit }, {})).runs;
-  return found.slice(0, limit);
+  const records =
+    runs.length > 0 || job === name ? runs : (await commands.history({ job: name, limit }, {})).runs;
+  return records.slice(0, limit);
 }
 
 export async function readOccurrence(
@@ -27,14 +27,16 @@ export async function readOccurrence(
   job: string,
   occurrence: Date | string,
 ): Promise<TaskRecord | null> {
-  const { id } = namedOccurrence(occurrence, Number.POSITIVE_INFINITY);
+  const { id } = parseOccurrence(occurrence, Number.POSITIVE_INFINITY);
   const task = { job: checkJob(job), occurrence: id };
-  const record = (await lookUp(context, task)) ?? (await lookUp(context, legacyTask(task, job, occurrence)));
+  const record =
+    (await readTaskRecord(context, task)) ??
+    (await readTaskRecord(context, legacyTask(task, job, occurrence)));
   if (record?.state === "unknown") throw newerFormatError();
   return record;
 }
 
-export async function lookUp(
+export async function readTaskRecord(
   { commands }: Context,
   task: JobTask | undefined,
   options: RunOptions = {},

@@ -21,8 +21,8 @@ export interface StatusOptions {
 }
 
 export async function listJobs({ commands }: Context, options: StatusOptions = {}): Promise<StatusPage> {
-  const { prefix: given = "", cursor } = checkKnown(options, ["prefix", "cursor"], "status option");
-  const prefix = typeof given === "string" ? given.normalize("NFC") : given;
+  const { prefix: inputPrefix = "", cursor } = checkKnown(options, ["prefix", "cursor"], "status option");
+  const prefix = typeof inputPrefix === "string" ? inputPrefix.normalize("NFC") : inputPrefix;
   if (prefix !== "") checkText("prefix", prefix, TASK_LIMITS.jobLength);
   if (cursor !== undefined && cursor !== null && !/^[\d.]{1,64}$/.test(cursor))
     throw invalid("cursor must be the one returned with the previous page.");

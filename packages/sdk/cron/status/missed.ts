@@ -6,8 +6,8 @@ import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
-import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";
+import { parseSchedule, parseStoredSchedule, type Schedule, timesBetween } from "../schedule/schedule.ts";
+import { allowedDelayMs, effectiveRunTime, showsSuccess } from "./due.ts";
 
 /** A scheduled time with no successful run. */
 export interface Missed {
@@ -46,12 +46,17 @@ export async function listMissed(
   options: MissedOptions,
 ): Promise<readonly Missed[]> {
   const job = checkJob(name);
-  const known = ["schedule", "timeZone", "dialect", "since", "graceMs"];
-  const { schedule: text, since, graceMs, ...reading } = checkKnown(options, known, "missed option");
+  const knownOptions = ["schedule", "timeZone", "dialect", "since", "graceMs"];
+  const {
+    schedule: text,
+    since,
+    graceMs,
+    ...scheduleOptions
+  } = checkKnown(options, knownOptions, "missed option");
   if (!(since instanceof Date) || Number.isNaN(since.getTime()))
     throw invalid('"since" must be a valid Date.');
   if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
-  const schedule = parseSchedule(text, reading);
+  const schedule = parseSchedule(text, scheduleOptions);
   const now = context.clock.wall();
   const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_TIMES + 1);
   if (times.length > MAX_TIMES)
@@ -60,8 +65,8 @@ export async function listMissed(
     );
   const history = await readWholeHistory(context, job);
   const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));
-  const due = times.filter((at) => at <= dueUntil);
-  return withoutSuccess(await readRecords(context, job, due), groupByTime(history.runs, schedule));
+  const dueTimes = times.filter((at) => at <= dueUntil);
+  return findMissed(await readRecords(context, job, dueTimes), groupByTime(history.runs, schedule));
 }
 
 export function readWholeHistory(
@@ -77,7 +82,7 @@ type RunsByTime = ReadonlyMap<number | undefined, readonly RunRecord[]>;
 export function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
   const groups = new Map<number | undefined, RunRecord[]>();
   for (const run of runs) {
-    const time = schedule.atOrBefore(runTime(run));
+    const time = schedule.atOrBefore(effectiveRunTime(run));
     groups.set(time, [...(groups.get(time) ?? []), run]);
   }
   return groups;
@@ -94,12 +99,12 @@ export async function readRecords(
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
   // Run the scripts sequentially, because concurrent ones would all drain the report's retry budget together.
-  for (const part of chunk(tasks, TASKS_PER_SCRIPT))
-    records.push(...(await commands.look({ tasks: part, results: false }, options)).records);
+  for (const batch of chunk(tasks, TASKS_PER_SCRIPT))
+    records.push(...(await commands.look({ tasks: batch, results: false }, options)).records);
   return new Map(times.map((at, i) => [at, records[i] ?? null]));
 }
 
-export function withoutSuccess(records: RecordsByTime, runsByTime: RunsByTime): readonly Missed[] {
+export function findMissed(records: RecordsByTime, runsByTime: RunsByTime): readonly Missed[] {
   return [...records].flatMap(([at, record]) => {
     const state = missedState(record, runsByTime.get(at) ?? []);
     const scheduledAt = new Date(at);
@@ -125,15 +130,15 @@ function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Mis
  */
 export function missedTimes(history: JobHistory): readonly Date[] {
   const { runs, now, scheduledSince } = history;
-  const schedule = parseStored(history);
+  const schedule = parseStoredSchedule(history);
   const oldest = runs.at(-1);
   if (!schedule || !oldest) return [];
-  const delivered = groupByTime(runs, schedule);
+  const deliveriesByTime = groupByTime(runs, schedule);
   const from = Math.max(scheduledSince ?? 0, oldest.scheduledAt ?? oldest.startedAt);
   const missed: Date[] = [];
   let at = schedule.atOrBefore(now - allowedDelayMs(history, schedule));
   while (at !== undefined && at > from && missed.length < MAX_REPORTED) {
-    if (!delivered.has(at)) missed.push(new Date(at));
+    if (!deliveriesByTime.has(at)) missed.push(new Date(at));
     at = schedule.atOrBefore(at - 1);
   }
   return missed;

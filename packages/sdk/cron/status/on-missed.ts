@@ -3,16 +3,16 @@ import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts
 import type { Context } from "../../runs/context.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
-import { LISTED_AS_MISSED_MS } from "../schedule/retention.ts";
+import { HISTORY_RETENTION_MS } from "../schedule/retention.ts";
 import { type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { hasStarted, runTime } from "./due.ts";
+import { effectiveRunTime, hasStarted } from "./due.ts";
 import {
+  findMissed,
   groupByTime,
   MAX_REPORTED,
   type Missed,
   readRecords,
   readWholeHistory,
-  withoutSuccess,
 } from "./missed.ts";
 
 // Builds the `onMissed` report. Each run picks up where the previous run's report ended.
@@ -35,49 +35,51 @@ export async function missedBetween(
   [previousAt, currentAt]: readonly [number, number],
 ): Promise<readonly Missed[]> {
   const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
-  const patience = createRetryWindow();
-  const records = await readRecords(context, job, times, patience);
+  const retryWindow = createRetryWindow();
+  const records = await readRecords(context, job, times, retryWindow);
   // Usually `times` holds only the previous run's time, and that run succeeded. Then there's no need to read the
   // history.
-  if (withoutSuccess(records, new Map()).length === 0) return [];
+  if (findMissed(records, new Map()).length === 0) return [];
 
-  const history = await readWholeHistory(context, job, patience);
+  const history = await readWholeHistory(context, job, retryWindow);
   const { runs, scheduledSince } = history;
   const previous = records.get(previousAt);
-  const earlier = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
+  const earlierRuns = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
     // Ignore runs that started after the run for `previousAt`. They started out of order, so they made no report.
     return hadThisSchedule && startedAt <= (previous?.startedAt ?? previousAt);
   });
   // If the previous time has no record left, it's too old to judge and isn't reported.
-  const from = reportFrom(history, schedule, earlier, previous ? previousAt : previousAt + 1);
-  const candidates = timesToReport(schedule, earlier, { from, previousAt, currentAt });
-  return missedIn(context, job, schedule, runs, candidates, patience);
+  const from = findReportStart(history, schedule, earlierRuns, previous ? previousAt : previousAt + 1);
+  const candidates = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
+  return findMissedAmong(context, job, schedule, runs, candidates, retryWindow);
 }
 
 /** Builds the report for a run with an ID. The store has no scheduled time for it, so gaps come from the history. */
-export async function missedBeforeId(
+export async function missedBeforeIdRun(
   context: Context,
   { job, occurrence }: JobTask,
   attempt: number,
   schedule: Schedule,
 ): Promise<readonly Missed[]> {
-  const patience = createRetryWindow();
-  const history = await readWholeHistory(context, job, patience);
+  const retryWindow = createRetryWindow();
+  const history = await readWholeHistory(context, job, retryWindow);
   const { runs, scheduledSince } = history;
-  const started = runs.filter(hasStarted);
-  const index = started.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
-  const [current, previous] = [started[index], started[index + 1]];
+  const startedRuns = runs.filter(hasStarted);
+  const index = startedRuns.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
+  const [current, previous] = [startedRuns[index], startedRuns[index + 1]];
   // If the previous run had a scheduled time, this run is manual, so leave the report to the next scheduled run.
   if (!current || (previous && previous.scheduledAt !== null)) return [];
   const since = scheduledSince ?? 0;
-  const earlier = started.slice(index + 1).filter((run) => run.scheduledAt === null && runTime(run) >= since);
-  const currentAt = timeOf(current, schedule);
-  const from = reportFrom(history, schedule, earlier, currentAt);
-  const previousAt = previous ? timeOf(previous, schedule) : currentAt;
-  const candidates = timesToReport(schedule, earlier, { from, previousAt, currentAt });
-  return missedIn(context, job, schedule, runs, candidates, patience);
+  const earlierRuns = startedRuns
+    .slice(index + 1)
+    .filter((run) => run.scheduledAt === null && effectiveRunTime(run) >= since);
+  const currentAt = scheduledTimeOf(current, schedule);
+  const from = findReportStart(history, schedule, earlierRuns, currentAt);
+  const previousAt = previous ? scheduledTimeOf(previous, schedule) : currentAt;
+  const candidates = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
+  return findMissedAmong(context, job, schedule, runs, candidates, retryWindow);
 }
 
 /**
@@ -86,28 +88,30 @@ export async function missedBeforeId(
  */
 function timesToReport(
   schedule: Schedule,
-  earlier: readonly RunRecord[],
+  earlierRuns: readonly RunRecord[],
   { from, previousAt, currentAt }: Record<"from" | "previousAt" | "currentAt", number>,
 ): number[] {
   // One extra, because the first time may have succeeded.
   const max = MAX_REPORTED + 1;
-  const since = (at: number) => timesBetween(schedule, Math.max(at, from) - 1, currentAt - 1, max);
-  const started = earlier.map((run) => timeOf(run, schedule)).filter((at) => at > from && at < currentAt);
-  return [...new Set([...since(previousAt), ...started, ...since(from)])].slice(0, max);
+  const timesSince = (at: number) => timesBetween(schedule, Math.max(at, from) - 1, currentAt - 1, max);
+  const startedTimes = earlierRuns
+    .map((run) => scheduledTimeOf(run, schedule))
+    .filter((at) => at > from && at < currentAt);
+  return [...new Set([...timesSince(previousAt), ...startedTimes, ...timesSince(from)])].slice(0, max);
 }
 
-async function missedIn(
+async function findMissedAmong(
   context: Context,
   job: string,
   schedule: Schedule,
   runs: readonly RunRecord[],
   times: readonly number[],
-  patience: RunOptions,
+  retryWindow: RunOptions,
 ): Promise<readonly Missed[]> {
-  const records = await readRecords(context, job, times, patience);
-  return withoutSuccess(records, groupByTime(runs, schedule))
+  const records = await readRecords(context, job, times, retryWindow);
+  return findMissed(records, groupByTime(runs, schedule))
     .slice(0, MAX_REPORTED)
-    .sort((one, other) => +one.scheduledAt - +other.scheduledAt);
+    .sort((a, b) => +a.scheduledAt - +b.scheduledAt);
 }
 
 /** The retries must outlast an outage, because the next run assumes that this report was made. */
@@ -121,32 +125,36 @@ function createRetryWindow(): RunOptions {
 }
 
 /**
- * Returns the time where the report starts: the time of the most recent run in `earlier` that didn't crash. If there's
+ * Returns the time where the report starts: the time of the most recent run in `earlierRuns` that didn't crash. If there's
  * no such run, returns the time of the oldest known start.
  */
-function reportFrom(
+function findReportStart(
   history: JobHistory,
   schedule: Schedule,
-  earlier: readonly RunRecord[],
+  earlierRuns: readonly RunRecord[],
   knownAt: number,
 ): number {
-  const timesOf = (runs: readonly RunRecord[]) => runs.map((run) => timeOf(run, schedule));
-  const reported = timesOf(earlier.filter((run) => !hasCrashed(run)));
-  if (reported.length > 0) return Math.max(...reported);
-  return Math.min(knownAt, ...timesOf(earlier), firstTime(history, schedule) ?? knownAt);
+  const timesOf = (runs: readonly RunRecord[]) => runs.map((run) => scheduledTimeOf(run, schedule));
+  const reportedTimes = timesOf(earlierRuns.filter((run) => !hasCrashed(run)));
+  if (reportedTimes.length > 0) return Math.max(...reportedTimes);
+  return Math.min(knownAt, ...timesOf(earlierRuns), firstScheduledTime(history, schedule) ?? knownAt);
 }
 
 /**
  * Returns the scheduled time of the first start under this schedule, even if that start was withdrawn. Returns
  * `undefined` if later runs may have been evicted from the history.
  */
-function firstTime({ runs, now, scheduledSince }: JobHistory, schedule: Schedule): number | undefined {
-  if (!scheduledSince || now - scheduledSince >= LISTED_AS_MISSED_MS || runs.length >= TASK_LIMITS.runs.max)
+function firstScheduledTime(
+  { runs, now, scheduledSince }: JobHistory,
+  schedule: Schedule,
+): number | undefined {
+  if (!scheduledSince || now - scheduledSince >= HISTORY_RETENTION_MS || runs.length >= TASK_LIMITS.runs.max)
     return undefined;
   // The first run may have started before its scheduled time, such as on a machine with the wrong date. It's attributed
   // to that scheduled time, so don't derive an earlier one from when it started.
-  if (runs.some((run) => run.startedAt <= scheduledSince && runTime(run) > scheduledSince)) return undefined;
-  return schedule.atOrBefore(runTime({ scheduledAt: null, startedAt: scheduledSince }));
+  if (runs.some((run) => run.startedAt <= scheduledSince && effectiveRunTime(run) > scheduledSince))
+    return undefined;
+  return schedule.atOrBefore(effectiveRunTime({ scheduledAt: null, startedAt: scheduledSince }));
 }
 
 /** An `abandoned` run crashed if it has no error. A client that abandons its own run records an error. */
@@ -154,6 +162,6 @@ function hasCrashed({ state, error }: RunRecord): boolean {
   return state === "abandoned" && !error;
 }
 
-function timeOf(run: RunRecord, schedule: Schedule): number {
-  return run.scheduledAt ?? schedule.atOrBefore(runTime(run)) ?? 0;
+function scheduledTimeOf(run: RunRecord, schedule: Schedule): number {
+  return run.scheduledAt ?? schedule.atOrBefore(effectiveRunTime(run)) ?? 0;
 }

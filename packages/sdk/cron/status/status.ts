@@ -1,7 +1,7 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { DAY_MS, MAX_EARLY_MS } from "../../runs/validate.ts";
-import { parseStored, type Schedule } from "../schedule/schedule.ts";
-import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
+import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
+import { allowedDelayMs, effectiveRunTime, hasStarted, showsSuccess } from "./due.ts";
 
 /** A job's status. Timestamps use the server's clock. */
 export interface JobStatus {
@@ -31,12 +31,13 @@ export interface JobStatus {
 /** Computes a job's status from its history. */
 export function jobStatus(history: JobHistory & { readonly job: string }): JobStatus {
   const { job, schedule, timeZone, lastSucceededAt, runs, now } = history;
-  const times = parseStored(history);
+  const times = parseStoredSchedule(history);
   const latestRun = runs.find(hasStarted);
   const runState = latestRun ? readState(latestRun, now) : stateWithoutRuns(history);
   const dueAt = times?.atOrBefore(now - allowedDelayMs(history, times));
-  const unmetAt = times && runState !== "running" ? findUnmetTime(history, times, dueAt) : undefined;
-  const overdue = dueAt !== undefined && unmetAt !== undefined && unmetAt <= dueAt;
+  const uncoveredAt =
+    times && runState !== "running" ? findFirstUncoveredTime(history, times, dueAt) : undefined;
+  const overdue = dueAt !== undefined && uncoveredAt !== undefined && uncoveredAt <= dueAt;
   return {
     job,
     schedule,
@@ -45,7 +46,7 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     lastSucceededAt: toDate(lastSucceededAt),
     nextAt: toDate(times?.after(now)),
     overdue,
-    overdueSince: overdue ? toDate(unmetAt) : null,
+    overdueSince: overdue ? toDate(uncoveredAt) : null,
     state: overdue ? stateOfDueTime(history, dueAt) : runState,
     error: findError(history),
   };
@@ -53,12 +54,14 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
 
 /** The job's latest run isn't enough, because it may be a rerun of an earlier scheduled time. */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
-  const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
+  const run = runs.find(
+    (entry) => hasStarted(entry) && effectiveRunTime(entry) >= dueAt && hasPlausibleTime(entry, now),
+  );
   return run ? readState(run, now) : "missed";
 }
 
-function isCredible(run: RunRecord, now: number): boolean {
-  return runTime(run) <= now + MAX_EARLY_MS;
+function hasPlausibleTime(run: RunRecord, now: number): boolean {
+  return effectiveRunTime(run) <= now + MAX_EARLY_MS;
 }
 
 function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
@@ -79,23 +82,28 @@ function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: Job
 }
 
 /** Returns the earliest time in the current schedule that no successful run covers. That time may be in the future. */
-function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | undefined): number | undefined {
+function findFirstUncoveredTime(
+  history: JobHistory,
+  times: Schedule,
+  dueAt: number | undefined,
+): number | undefined {
   const { scheduledSince = null } = history;
   const first = scheduledSince === null ? undefined : times.atOrBefore(scheduledSince);
-  const metUntil = findMetUntil(history);
-  if (metUntil === undefined) return first ?? dueAt;
-  const next = times.after(metUntil);
+  const coveredUntil = findCoveredUntil(history);
+  if (coveredUntil === undefined) return first ?? dueAt;
+  const next = times.after(coveredUntil);
   return next === undefined ? undefined : Math.max(next, first ?? 0);
 }
 
 /** Returns the time through which successful runs cover the schedule, if any. */
-function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
+function findCoveredUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
   // Legacy: builds up to 9f9c896a record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
   // history entries have the scheduled time, so rely on those as far back as they go.
-  const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
-  const listed = runs.filter((run) => showsSuccess(run) && isCredible(run, now));
-  return Math.max(recorded, ...listed.map(runTime));
+  const recordedUntil =
+    succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
+  const successfulRuns = runs.filter((run) => showsSuccess(run) && hasPlausibleTime(run, now));
+  return Math.max(recordedUntil, ...successfulRuns.map(effectiveRunTime));
 }
 
 /** Returns the job's error, or `null` if it isn't failing. */
@@ -105,17 +113,18 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   if (isRecorded && lastError) return lastError;
   // Also search the history, because the job record can miss failures. A crash isn't recorded there until the next run
   // starts under the job's lock, and legacy b1fa972 recorded no failures there.
-  const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
-  const failures = ended.filter((run, i) => {
+  const endedRuns = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
+  const failures = endedRuns.filter((run, i) => {
     // The time of a crash is unknown, so the crash counts as resolved only if a run that started later succeeded.
-    const hasLaterSuccess = ended.slice(0, i).some(({ state }) => state === "succeeded");
+    const hasLaterSuccess = endedRuns.slice(0, i).some(({ state }) => state === "succeeded");
     const at = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
     // History order breaks ties within a millisecond.
     return run.state !== "succeeded" && (at > succeededAt || (at === succeededAt && i === 0));
   });
   if (!isRecorded && failures.length === 0) return null;
-  const silent = failures[0]?.state === "failed" ? "a run failed without an error" : "a run was cut off";
-  return failures.find(({ error }) => error)?.error ?? silent;
+  const fallbackMessage =
+    failures[0]?.state === "failed" ? "a run failed without an error" : "a run was cut off";
+  return failures.find(({ error }) => error)?.error ?? fallbackMessage;
 }
 
 function toDate(ms: number | null | undefined): Date | null {

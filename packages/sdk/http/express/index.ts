@@ -9,7 +9,7 @@ export { idempotentRun } from "../run.ts";
 type Request = IncomingMessage & ParsedRequest;
 
 /** Passing these to `next` skips the rest of a route or router. They aren't errors. */
-const SKIPS: readonly unknown[] = ["route", "router"];
+const SKIP_SIGNALS: readonly unknown[] = ["route", "router"];
 
 /**
  * Wraps an Express 4 or 5 handler or router to run once per `Idempotency-Key`. It has the same rules and options as
@@ -53,9 +53,9 @@ export function idempotent<Handler extends NodeHandler>(
       response,
       headers: response.getHeaders(),
       hasTimedOut: () => false,
-      async callHandler(given, passOn) {
-        await handler(request, given, (error?: unknown) =>
-          passOn(SKIPS.includes(error) ? undefined : error, () => next(error)),
+      async callHandler(handlerResponse, forward) {
+        await handler(request, handlerResponse, (error?: unknown) =>
+          forward(SKIP_SIGNALS.includes(error) ? undefined : error, () => next(error)),
         );
       },
     }).catch((error: unknown) => next(error || new Error("The handler rejected without an error.")));

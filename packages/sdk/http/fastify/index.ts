@@ -55,15 +55,15 @@ export function idempotent<Handler extends NodeHandler>(
       response: reply.raw,
       headers: reply.getHeaders(),
       hasTimedOut: () => hasTimedOut(request),
-      callHandler: (given) => {
-        const result = handler.call(this, request, given);
+      callHandler: (handlerReply) => {
+        const result = handler.call(this, request, handlerReply);
         // A non-async handler may send later. Awaiting the reply prevents Fastify from sending an empty response.
-        return result === undefined ? given : result;
+        return result === undefined ? handlerReply : result;
       },
     });
     // If the client disconnected, Fastify skips sending an empty response. Send it here so it's stored for a retry.
-    const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
-    if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
+    const isSendSkipped = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
+    if (payload === undefined && isSendSkipped && idempotentRun(request)) reply.send();
     return payload;
   }
   return wrapped as Handler;

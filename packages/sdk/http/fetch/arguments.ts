@@ -6,17 +6,17 @@ export type WithPlainRequest<Args extends unknown[]> = Args extends [{ readonly 
   ? [request: Request, ...Rest]
   : Args;
 
-interface Event {
+interface RequestEvent {
   readonly request?: unknown;
 }
 
 interface ExecutionContext {
-  waitUntil(work: Promise<unknown>): void;
+  waitUntil(promise: Promise<unknown>): void;
 }
 
 /** @throws HoldfastError `invalid-argument` if there's no request. */
-export function requestOf([first]: readonly unknown[]): Request {
-  const request = isRequest(first) ? first : (first as Event | undefined)?.request;
+export function requestOf([firstArg]: readonly unknown[]): Request {
+  const request = isRequest(firstArg) ? firstArg : (firstArg as RequestEvent | undefined)?.request;
   if (isRequest(request)) return request;
   throw invalid(
     "idempotent: the handler's first argument must be a Request or have a request property. For other handlers, " +
@@ -24,23 +24,23 @@ export function requestOf([first]: readonly unknown[]): Request {
   );
 }
 
-export function withRequest<Args extends unknown[]>([first, ...rest]: Args, request: Request): Args {
-  if (isRequest(first)) return [request, ...rest] as Args;
+export function withRequest<Args extends unknown[]>([firstArg, ...rest]: Args, request: Request): Args {
+  if (isRequest(firstArg)) return [request, ...rest] as Args;
   // Spreading would invoke the event's getters and lose its methods.
-  const members = {
-    ...Object.getOwnPropertyDescriptors(first),
+  const descriptors = {
+    ...Object.getOwnPropertyDescriptors(firstArg),
     request: { value: request, enumerable: true },
   };
-  return [Object.create(Object.getPrototypeOf(first), members), ...rest] as Args;
+  return [Object.create(Object.getPrototypeOf(firstArg), descriptors), ...rest] as Args;
 }
 
 /** A Worker passes `(request, env, ctx)`. Other platforms have `waitUntil` in another argument. */
 export function platformOf(args: readonly unknown[]): Platform {
   const context = args.find(isExecutionContext);
-  const [, env, third] = args;
+  const [, env, thirdArg] = args;
   return {
-    env: isExecutionContext(third) ? (env as object) : undefined,
-    waitUntil: context && ((work) => context.waitUntil(work)),
+    env: isExecutionContext(thirdArg) ? (env as object) : undefined,
+    waitUntil: context && ((promise) => context.waitUntil(promise)),
   };
 }
 

@@ -8,7 +8,7 @@ import { describeBody } from "../request.ts";
 import { setRun } from "../run.ts";
 import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./arguments.ts";
 import { copyRequest, readBytes } from "./clone-request.ts";
-import { followHandler } from "./track-handler.ts";
+import { trackHandler } from "./track-handler.ts";
 
 /**
  * Wraps a fetch handler to run once per `Idempotency-Key`. The handler's arguments are unchanged. The first must be a
@@ -54,7 +54,7 @@ export function idempotent<
   return async function (...args) {
     const request = requestOf(args);
     const callHandler = async () => (await handler.apply(this, args)) as Response;
-    let ownResponse: Promise<Response> | undefined;
+    let handlerResponse: Promise<Response> | undefined;
 
     const outcome = await guard({
       request,
@@ -62,13 +62,13 @@ export function idempotent<
       platform: platformOf(args),
       readBody: async ({ unread }) => describeBody(request, await readBytes(request, unread)),
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
-      start(run, rules, hold) {
+      start(run, rules, claim) {
         setRun(request, run);
-        ownResponse = callHandler();
-        return followHandler(ownResponse, rules, run.signal, (answer) => {
-          const inner = findInnerRequest(answer, guard, request);
-          if (inner === "a copy") supersede(hold);
-          return inner !== undefined;
+        handlerResponse = callHandler();
+        return trackHandler(handlerResponse, rules, run.signal, (result) => {
+          const innerRequest = findInnerRequest(result, guard, request);
+          if (innerRequest === "a copy") supersede(claim);
+          return innerRequest !== undefined;
         });
       },
     }).catch((error: unknown) => {
@@ -78,10 +78,10 @@ export function idempotent<
     if (outcome === "unguarded") return callHandler();
     const response =
       outcome === "answered"
-        ? (ownResponse ?? callHandler()).then((own) => correctEncoding(own, request.signal))
+        ? (handlerResponse ?? callHandler()).then((resolved) => correctEncoding(resolved, request.signal))
         : Promise.resolve(outcome);
-    const note = (answer: unknown) => recordResponse(answer, guard, request);
-    response.then(note, note);
+    const recordOrigin = (result: unknown) => recordResponse(result, guard, request);
+    response.then(recordOrigin, recordOrigin);
     return response;
   };
 }

@@ -1,32 +1,32 @@
 import { cloneOf } from "../../runs/results/clone.ts";
 import { isResponse } from "../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
-import { discardRest, isStream } from "../bodies.ts";
-import type { Work } from "../handle-once.ts";
-import { freesKey, type StoredOutcome, type StoreRules, storedOutcomeAfterCutOff } from "../remember.ts";
-import { readResponse, withheld } from "../stored-response.ts";
-import { afterCollecting } from "../time-limit.ts";
+import { drainBody, isStream } from "../bodies.ts";
+import type { TrackedHandler } from "../handle-once.ts";
+import { interruptedOutcome, type StoredOutcome, type StoreRules, shouldReleaseKey } from "../remember.ts";
+import { readResponse, withheldResponse } from "../stored-response.ts";
+import { afterBufferWindow } from "../time-limit.ts";
 
-/** @param isInner - Whether the returned or thrown value came from an inner wrapper. */
-export function followHandler(
+/** @param isFromInnerWrapper - Whether the returned or thrown value came from an inner wrapper. */
+export function trackHandler(
   result: Promise<Response>,
   rules: StoreRules,
-  lost: AbortSignal,
-  isInner: (answer: unknown) => boolean,
-): Work {
-  const ended = result.then(responseForReturned, responseForThrown);
+  lostSignal: AbortSignal,
+  isFromInnerWrapper: (value: unknown) => boolean,
+): TrackedHandler {
+  const handlerResponse = result.then(responseForReturned, responseForThrown);
   let isAbandoned = false;
 
   async function chooseWhatToStore(response: Response | undefined): Promise<StoredOutcome> {
-    if (!isResponse(response)) return storedOutcomeAfterCutOff(rules);
-    if (freesKey(response, rules)) return undefined;
-    if (await result.then(isInner, isInner)) return withheld(response);
+    if (!isResponse(response)) return interruptedOutcome(rules);
+    if (shouldReleaseKey(response, rules)) return undefined;
+    if (await result.then(isFromInnerWrapper, isFromInnerWrapper)) return withheldResponse(response);
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
     // Cancel the clone, or it would buffer everything read from the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});
     if (!isAbandoned || !("notKept" in stored)) return stored;
-    if (response.body) await discardRest(response.body.getReader(), lost);
-    return storedOutcomeAfterCutOff(rules);
+    if (response.body) await drainBody(response.body.getReader(), lostSignal);
+    return interruptedOutcome(rules);
   }
 
   const markIfThrown = (stored: StoredOutcome) =>
@@ -36,11 +36,11 @@ export function followHandler(
     );
 
   return {
-    verdict: ended
+    verdict: handlerResponse
       .then(chooseWhatToStore)
       .then(markIfThrown)
-      .catch(() => storedOutcomeAfterCutOff(rules)),
-    mustNotWait: afterCollecting(ended.catch(() => {})),
+      .catch(() => interruptedOutcome(rules)),
+    responseDue: afterBufferWindow(handlerResponse.catch(() => {})),
     abandon() {
       isAbandoned = true;
     },
@@ -78,8 +78,8 @@ function responseForThrown(thrown: unknown): Response | undefined {
   // A response with a URL came from `fetch`. A handler that throws one is reporting that its own request failed, not
   // responding.
   if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
-  const forData = responseForData(thrown);
-  if (forData) return forData;
+  const dataResponse = responseForData(thrown);
+  if (dataResponse) return dataResponse;
   const { digest, status, body, getResponse, res } = Object(thrown);
   // Hono's `HTTPException`. Its `getResponse` consumes the body of `res`, which Hono still needs.
   if (thrown instanceof Error && typeof getResponse === "function")
@@ -87,7 +87,7 @@ function responseForThrown(thrown: unknown): Response | undefined {
       ? new Response(cloneOf(res).body, { status, headers: res.headers })
       : getResponse.call(thrown);
   // SvelteKit's `error()`. Its class doesn't extend Error and has exactly these fields.
-  if (isOfOwnClass(thrown) && Object.keys(thrown).sort().join() === "body,status")
+  if (isCustomClassInstance(thrown) && Object.keys(thrown).sort().join() === "body,status")
     return Response.json(body, { status });
   const [, nextStatus] = NEXT_HTTP_ERROR.exec(digest) ?? [];
   if (nextStatus) return new Response(null, { status: Number(nextStatus) });
@@ -96,6 +96,6 @@ function responseForThrown(thrown: unknown): Response | undefined {
   return redirect && new Response(null, { status: redirect.status, headers });
 }
 
-function isOfOwnClass(value: unknown): value is object {
+function isCustomClassInstance(value: unknown): value is object {
   return value instanceof Object && !(value instanceof Error) && value.constructor !== Object;
 }

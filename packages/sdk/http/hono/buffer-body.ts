@@ -2,12 +2,12 @@ import type { Context } from "hono";
 import { type Bytes, readUpTo } from "../bodies.ts";
 
 /** Reads the request body, leaving it readable for later handlers. Returns `undefined` if it's too large. */
-export async function takeBody(c: Context, maxBytes: number): Promise<Bytes | undefined> {
+export async function bufferBody(c: Context, maxBytes: number): Promise<Bytes | undefined> {
   const { raw } = c.req;
-  const taken = await readUpTo(raw.body, maxBytes);
-  if ("longer" in taken) return undefined;
-  if (raw.body) c.req.raw = withBody(raw, taken.whole);
-  return taken.whole;
+  const result = await readUpTo(raw.body, maxBytes);
+  if ("longer" in result) return undefined;
+  if (raw.body) c.req.raw = withBody(raw, result.whole);
+  return result.whole;
 }
 
 function withBody(raw: Request, body: Bytes): Request {

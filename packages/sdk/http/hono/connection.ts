@@ -26,10 +26,10 @@ export function platformOf(c: Context): Platform {
 }
 
 /** Returns `waitUntil`, or `undefined` in processes that outlive their requests. */
-export function waitUntilOf(c: Context): ((work: Promise<unknown>) => void) | undefined {
+export function waitUntilOf(c: Context): ((promise: Promise<unknown>) => void) | undefined {
   try {
     const { executionCtx } = c;
-    return (work) => executionCtx.waitUntil(work);
+    return (promise) => executionCtx.waitUntil(promise);
   } catch {
     // Hono throws without an execution context.
     return undefined;

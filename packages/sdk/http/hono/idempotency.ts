@@ -6,15 +6,15 @@ import { createGuard, type Guard } from "../idempotency.ts";
 import { findInnerRequest, recordResponse } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
-import { withheld } from "../stored-response.ts";
-import { afterCollecting } from "../time-limit.ts";
+import { withheldResponse } from "../stored-response.ts";
+import { afterBufferWindow } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { asRefusal, dropResponse, Refusal } from "./rejection.ts";
 import { chooseWhatToStore } from "./remember.ts";
 import { readBody } from "./request-body.ts";
 import { readHeaders } from "./tracking/late-headers.ts";
-import { realContext } from "./tracking/mounted-apps.ts";
-import { type Handling, startHandling } from "./tracking/track-handler.ts";
+import { unwrapContext } from "./tracking/mounted-apps.ts";
+import { type HandlerTracker, trackHandler } from "./tracking/track-handler.ts";
 
 /** Options for storing responses and identifying requests. */
 export type IdempotencyOptions<E extends Env = Env> = RequestRules<[c: Context<E>]> &
@@ -66,9 +66,9 @@ export function idempotency<E extends Env = Env>(
 ): MiddlewareHandler<E & { Variables: IdempotencyVariables }> {
   const guard = createGuard<[c: Context<E>]>("idempotency", options as RequestRules<[c: Context<E>]>);
 
-  return async (given, next) => {
+  return async (contextOrView, next) => {
     try {
-      return await handle(guard, realContext(given) as unknown as Context<E>, next);
+      return await handle(guard, unwrapContext(contextOrView) as unknown as Context<E>, next);
     } catch (error) {
       throw error instanceof Refusal ? error.describedBy(options.documentation) : asRefusal(error);
     }
@@ -81,47 +81,53 @@ async function handle<E extends Env>(
   next: Next,
 ): Promise<Response | undefined> {
   const variables = c as unknown as Context<{ Variables: IdempotencyVariables }>;
-  const wasAnswered = c.finalized;
-  let handling: Handling | undefined;
+  const hadResponse = c.finalized;
+  let tracker: HandlerTracker | undefined;
   let choice: { readonly bodyError?: unknown } = {};
 
   const outcome = await guard({
     request: c.req.raw,
     args: [c],
     platform: platformOf(c),
-    enclosing: variables.get("idempotency"),
+    enclosingRun: variables.get("idempotency"),
     readBody: (limits) => readBody(c, limits),
-    isAnswered: () => c.finalized && !wasAnswered,
+    hasResponded: () => c.finalized && !hadResponse,
     start(run, rules) {
       variables.set("idempotency", run);
       setRun(c.req.raw, run);
-      const inherited = readHeaders(c);
-      handling = startHandling(c, next);
+      const inheritedHeaders = readHeaders(c);
+      tracker = trackHandler(c, next);
       const [sendable, stored] = [withResolvers(), withResolvers()];
       const earlySend = { allow: sendable.resolve, stored: stored.promise };
-      const verdict = handling.ended.then(async (end) => {
-        const isOfOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
-        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal, earlySend);
-        choice = chosen;
-        return isOfOtherRoute && chosen.stored ? withheld(chosen.stored) : chosen.stored;
+      const verdict = tracker.ended.then(async (end) => {
+        const isFromOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
+        const decision = await chooseWhatToStore(
+          c,
+          end,
+          { ...rules, inheritedHeaders },
+          run.signal,
+          earlySend,
+        );
+        choice = decision;
+        return isFromOtherRoute && decision.stored ? withheldResponse(decision.stored) : decision.stored;
       });
-      const mustNotWait = Promise.race([handling.answeredEarly, afterCollecting(sendable.promise)]);
-      return { verdict, mustNotWait, onStored: stored.resolve, abandon: () => void dropResponse(c) };
+      const responseDue = Promise.race([tracker.respondedEarly, afterBufferWindow(sendable.promise)]);
+      return { verdict, responseDue, onStored: stored.resolve, abandon: () => void dropResponse(c) };
     },
   });
   if (typeof outcome !== "string") {
-    const response = c.finalized ? outcome : withEarlierHeaders(c, outcome);
+    const response = c.finalized ? outcome : withUpstreamHeaders(c, outcome);
     recordResponse(response, guard, c.req.raw);
     return response;
   }
-  await (outcome === "unguarded" ? next() : handling?.returned);
+  await (outcome === "unguarded" ? next() : tracker?.returned);
   if ("bodyError" in choice) throw choice.bodyError;
-  if (handling && c.finalized) recordResponse(c.res, guard, c.req.raw);
+  if (tracker && c.finalized) recordResponse(c.res, guard, c.req.raw);
   return undefined;
 }
 
 /** Adds headers set by upstream middleware. As in the first response, the handler's headers take precedence. */
-function withEarlierHeaders(c: Context, response: Response): Response {
+function withUpstreamHeaders(c: Context, response: Response): Response {
   for (const [name, value] of response.headers) c.header(name, value);
   return c.newResponse(response.body, response.status as StatusCode);
 }

@@ -4,19 +4,19 @@ import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { createMutexesFor } from "../../core/kinds/mutexes.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss.ts";
-import { beginWork } from "../../core/lease/start-callback.ts";
+import { startCallback } from "../../core/lease/start-callback.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
 import { checkKnown, checkMs } from "../../core/validate.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import { type ConnectionOptions, clientFor } from "../connection.ts";
-import { problemFor, responseToDisconnected } from "../problem.ts";
-import { briefly, checkTimeout, withTimeout } from "../time-limit.ts";
+import { type ConnectionOptions, createClientResolver } from "../connection.ts";
+import { problemFor, responseIfDisconnected } from "../problem.ts";
+import { checkTimeout, waitBriefly, withTimeout } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./connection.ts";
 import { asRefusal, dropResponse, refusalBeforeHandler } from "./rejection.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
-import { discardBody, isTaken } from "./tracking/body-end.ts";
-import { realContext } from "./tracking/mounted-apps.ts";
-import { type Handling, startHandling } from "./tracking/track-handler.ts";
+import { discardBody, isBodyInUse } from "./tracking/body-end.ts";
+import { unwrapContext } from "./tracking/mounted-apps.ts";
+import { type HandlerTracker, trackHandler } from "./tracking/track-handler.ts";
 
 interface Settings {
   /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */
@@ -56,7 +56,7 @@ export interface LockRouteVariables {
   lease: Lease;
 }
 
-const KNOWN = [
+const KNOWN_OPTIONS = [
   "store",
   "env",
   "namespace",
@@ -95,28 +95,32 @@ export function lockRoute<E extends Env = Env>(
   name: string | ((c: Context<E>) => string | Promise<string>),
   options: LockRouteOptions<E> = {},
 ): MiddlewareHandler<E & { Variables: LockRouteVariables }> {
-  const { ttlMs = 30_000, waitMs = 0, maxHoldMs = 300_000 } = checkKnown(options, KNOWN, "lockRoute option");
+  const {
+    ttlMs = 30_000,
+    waitMs = 0,
+    maxHoldMs = 300_000,
+  } = checkKnown(options, KNOWN_OPTIONS, "lockRoute option");
   checkMs("maxHoldMs", maxHoldMs, 1, DAY_MS);
-  const terms: AcquireOptions = { ttlMs: Math.min(ttlMs, maxHoldMs), waitMs, renew: { maxHoldMs } };
+  const acquireOptions: AcquireOptions = { ttlMs: Math.min(ttlMs, maxHoldMs), waitMs, renew: { maxHoldMs } };
   const timeoutMs = checkTimeout(options.timeoutMs);
-  const locksFor = lockClients(options);
+  const getLocks = createLocksResolver(options);
 
-  return async (given, next) => {
-    const c = realContext(given) as unknown as Context<E & { Variables: LockRouteVariables }>;
+  return async (contextOrView, next) => {
+    const c = unwrapContext(contextOrView) as unknown as Context<E & { Variables: LockRouteVariables }>;
     const context = c as unknown as Context<E>;
-    const wasAnswered = c.finalized;
-    const chosen = typeof name === "function" ? await name(context) : name;
+    const hadResponse = c.finalized;
+    const lockName = typeof name === "function" ? await name(context) : name;
     let lease: Lease;
     try {
-      lease = await locksFor(context).acquire(chosen, { ...terms, signal: c.req.raw.signal });
+      lease = await getLocks(context).acquire(lockName, { ...acquireOptions, signal: c.req.raw.signal });
     } catch (error) {
-      const disconnectedResponse = responseToDisconnected(c.req.raw, error);
+      const disconnectedResponse = responseIfDisconnected(c.req.raw, error);
       if (disconnectedResponse) return disconnectedResponse;
       throw refusalBeforeHandler(problemFor(error, "held"));
     }
     const release = releaseOnce(c, lease);
     // An upstream timeout responded while this request was waiting. The client will retry.
-    if (c.finalized && !wasAnswered) {
+    if (c.finalized && !hadResponse) {
       await release();
       // Hono drops this response, but it tells `idempotency` that nothing was done.
       return new Response(null, { status: 408 });
@@ -134,70 +138,80 @@ export function lockRoute<E extends Env = Env>(
   };
 }
 
-interface Hold {
+interface HeldLock {
   readonly lease: Lease;
   readonly release: () => Promise<void>;
   readonly timeoutMs: number | undefined;
 }
 
 /** Releases the lock when the work finishes, which may be after the client has a response. */
-async function handleUnderLock(c: Context, next: Next, { lease, release, timeoutMs }: Hold): Promise<void> {
-  let handling: Handling;
+async function handleUnderLock(
+  c: Context,
+  next: Next,
+  { lease, release, timeoutMs }: HeldLock,
+): Promise<void> {
+  let tracker: HandlerTracker;
   try {
-    handling = await beginWork(lease, () => startHandling(c, next));
+    tracker = await startCallback(lease, () => trackHandler(c, next));
   } catch (error) {
     await release();
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
-  const { answeredEarly, ended, returned } = handling;
+  const { respondedEarly, ended, returned } = tracker;
   // Used when the handler's response isn't sent under the lock. If there's no way to tell when the work ends, the lock
   // is held for `maxHoldMs`.
-  async function releaseAfterUnsent(): Promise<void> {
-    const { mayStillRun, isResponseHidden, ownResponse } = await ended;
+  async function releaseWithoutSending(): Promise<void> {
+    const { mayStillRun, isResponseHidden, handlerResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;
     // Let `idempotency` copy the handler's response first, in case it needs to store it.
     await sleep(systemClock, 0);
-    if ((await discardBody(ownResponse, actualLossSignal(lease))) === "ended") await release();
+    if ((await discardBody(handlerResponse, actualLossSignal(lease))) === "ended") await release();
   }
   /**
    * Releases the lock just before the response's last byte is sent. It first waits for the handler's own body, which
    * the handler may still be writing if middleware replaced the response.
    */
-  async function releaseAfterSent(): Promise<void> {
-    const { ownResponse } = await ended;
+  async function releaseAfterSending(): Promise<void> {
+    const { handlerResponse } = await ended;
     // Release on `unknown` too. It means that middleware took the handler's body and forwarded it in the response,
     // which has now been sent.
-    if ((await discardBody(ownResponse, actualLossSignal(lease))) !== "cancelled") await release();
+    if ((await discardBody(handlerResponse, actualLossSignal(lease))) !== "cancelled") await release();
   }
-  const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
-    void releaseAfterUnsent();
-    throw asRefusal(error);
-  });
+  const outcome = await withTimeout(timeoutMs, Promise.race([respondedEarly, ended])).catch(
+    (error: unknown) => {
+      void releaseWithoutSending();
+      throw asRefusal(error);
+    },
+  );
   // The client already has a response. Don't await the release, because an upstream `idempotency` can copy the
   // handler's response only after this middleware returns.
-  if (!end || end.isOvertaken) {
-    void releaseAfterUnsent();
+  if (!outcome || outcome.isPreempted) {
+    void releaseWithoutSending();
     return returned;
   }
   // In these cases, the response can't be sent under the lock. The last case happens when an upstream timeout returns
   // after the handler: Hono sends the handler's response immediately, so `c.res` is already taken.
-  if (end.hasRejected || end.mayStillRun || isTaken(c.res)) {
-    await briefly(releaseAfterUnsent());
+  if (outcome.hasRejected || outcome.mayStillRun || isBodyInUse(c.res)) {
+    await waitBriefly(releaseWithoutSending());
     return returned;
   }
   try {
-    const lost = actualLossSignal(lease);
-    lost.throwIfAborted();
-    await sendUnderLock(c, lost, () => briefly(releaseAfterSent()));
+    const lostSignal = actualLossSignal(lease);
+    lostSignal.throwIfAborted();
+    await sendUnderLock(c, lostSignal, () => waitBriefly(releaseAfterSending()));
   } catch (error) {
     await release();
     throw error;
   }
 }
 
-function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
+function createLocksResolver<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
   if (options.store !== undefined || !("locks" in options)) {
-    const client = clientFor("lockRoute", options as ConnectionOptions<[c: Context<E>]>, createMutexesFor);
+    const client = createClientResolver(
+      "lockRoute",
+      options as ConnectionOptions<[c: Context<E>]>,
+      createMutexesFor,
+    );
     return (c) => client([c], platformOf(c));
   }
   const { locks } = options;
@@ -212,16 +226,16 @@ function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E
 /** Keeps the request alive until the lock is released or lost, because the request's timers renew the lease. */
 function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
   const ended = withResolvers();
-  const end = () => ended.resolve();
+  const markEnded = () => ended.resolve();
   waitUntilOf(c)?.(ended.promise);
   let released: Promise<void> | undefined;
   function endUnlessReleasing(): void {
-    if (!released) end();
+    if (!released) markEnded();
   }
   lease.signal.addEventListener("abort", endUnlessReleasing, { once: true });
   return () => {
     // A failed release continues in the background, or the lease expires.
-    released ??= lease.release().then(end, end);
-    return briefly(released);
+    released ??= lease.release().then(markEnded, markEnded);
+    return waitBriefly(released);
   };
 }

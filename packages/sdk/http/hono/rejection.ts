@@ -45,7 +45,7 @@ export function isRefusalBeforeHandler(error: unknown): boolean {
 }
 
 /** CORS headers, as set by an outer `cors()`. Without them, browsers don't let the page read any response. */
-const FOR_BROWSERS = /^(access-control-.*|vary)$/;
+const CORS_HEADERS = /^(access-control-.*|vary)$/;
 
 /**
  * Removes and returns the context's response, so Hono doesn't merge its headers into the next response. Only the CORS
@@ -56,6 +56,6 @@ export function dropResponse(c: Context): Response | undefined {
   const dropped = c.res;
   c.res = undefined;
   c.finalized = false;
-  for (const [name, value] of dropped.headers) if (FOR_BROWSERS.test(name)) c.header(name, value);
+  for (const [name, value] of dropped.headers) if (CORS_HEADERS.test(name)) c.header(name, value);
   return dropped;
 }

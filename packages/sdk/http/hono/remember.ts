@@ -1,20 +1,20 @@
 import type { Context } from "hono";
-import { copyOf, isChunked } from "../../core/calls/fetched-body.ts";
+import { copyResponse, isChunked } from "../../core/calls/fetched-body.ts";
 import { cloneOf } from "../../runs/results/clone.ts";
 import { isStream } from "../bodies.ts";
 import { correctEncoding } from "../fetched-response.ts";
-import { bringsStatus, freesKey, type StoredOutcome, type StoreRules } from "../remember.ts";
-import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
+import { hasOwnStatus, type StoredOutcome, type StoreRules, shouldReleaseKey } from "../remember.ts";
+import { INTERRUPTED, readResponse, type StorageOptions, type StoredResponse } from "../stored-response.ts";
 import { isRefusalBeforeHandler, Refusal } from "./rejection.ts";
 import { splitBody } from "./split-body.ts";
-import { discardBody, watchEnd } from "./tracking/body-end.ts";
+import { discardBody, withEndTracking } from "./tracking/body-end.ts";
 import { replaceWithCopy } from "./tracking/context-writes.ts";
 import { isHttpException } from "./tracking/step-run.ts";
-import type { HandlingEnd } from "./tracking/track-handler.ts";
+import type { HandlerOutcome } from "./tracking/track-handler.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 
-interface Choice {
+interface StoreDecision {
   readonly stored: StoredOutcome;
   /** The error from reading the client's response body. */
   readonly bodyError?: unknown;
@@ -29,44 +29,44 @@ interface EarlySend {
 /** Never rejects, because an error inside `once` would release the key. */
 export async function chooseWhatToStore(
   c: Context,
-  end: HandlingEnd,
+  outcome: HandlerOutcome,
   rules: StoreRules,
-  lost: AbortSignal,
+  lostSignal: AbortSignal,
   earlySend: EarlySend,
-): Promise<Choice> {
-  const choice = await chooseResponse(c, end, rules, lost, earlySend);
-  const isForeignError = bringsStatus(end.error) && !isHttpException(end.error);
-  return choice.stored && isForeignError
-    ? { ...choice, stored: { ...choice.stored, mayHaveWorked: true } }
-    : choice;
+): Promise<StoreDecision> {
+  const decision = await chooseResponse(c, outcome, rules, lostSignal, earlySend);
+  const isForeignError = hasOwnStatus(outcome.error) && !isHttpException(outcome.error);
+  return decision.stored && isForeignError
+    ? { ...decision, stored: { ...decision.stored, mayHaveWorked: true } }
+    : decision;
 }
 
 async function chooseResponse(
   c: Context,
-  end: HandlingEnd,
+  outcome: HandlerOutcome,
   rules: StoreRules,
-  lost: AbortSignal,
+  lostSignal: AbortSignal,
   earlySend: EarlySend,
-): Promise<Choice> {
-  if (isRefusalBeforeHandler(end.error)) return { stored: undefined };
-  const isSent = !end.isOvertaken && !end.hasRejected;
-  if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
-  if (!isSent) return { stored: await readOwnResponse(end, rules, lost) };
+): Promise<StoreDecision> {
+  if (isRefusalBeforeHandler(outcome.error)) return { stored: undefined };
+  const isSent = !outcome.isPreempted && !outcome.hasRejected;
+  if (wasNothingDone(outcome, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
+  if (!isSent) return { stored: await readHandlerResponse(outcome, rules, lostSignal) };
   // There's no response to store: either `lockRoute` lost its lock and discarded it, or nothing produced one.
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
-    const corrected = await correctEncoding(response, lost);
+    const corrected = await correctEncoding(response, lostSignal);
     // Servers send compressed bodies in chunks, so this may be a short result to replay or a stream that must not wait.
     if (c.res === response && corrected.body && isChunked(corrected) && !isStream(corrected)) {
-      const { toSend, toStore } = splitBody(watchEnd(corrected.body), earlySend.stored);
-      replaceWithCopy(c, copyOf(corrected, { body: toSend, head: corrected }));
+      const { toSend, toStore } = splitBody(withEndTracking(corrected.body), earlySend.stored);
+      replaceWithCopy(c, copyResponse(corrected, { body: toSend, head: corrected }));
       earlySend.allow();
       return { stored: await readCopy(new Response(toStore, corrected), rules) };
     }
-    const { stored, unread } = await readResponse(corrected, rules, watchEnd);
+    const { stored, unread } = await readResponse(corrected, rules, withEndTracking);
     // A timeout responded while the body was being read.
-    if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
+    if (c.res !== response) return { stored: await drainIfNotStored(stored, unread, lostSignal) };
     if (unread !== response) replaceWithCopy(c, unread);
     return { stored };
   } catch (bodyError) {
@@ -74,29 +74,33 @@ async function chooseResponse(
   }
 }
 
-function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRules): boolean {
-  return ownFailure !== undefined && !mayStillRun && freesKey(ownFailure, rules);
+function wasNothingDone({ handlerFailure, mayStillRun }: HandlerOutcome, rules: StoreRules): boolean {
+  return handlerFailure !== undefined && !mayStillRun && shouldReleaseKey(handlerFailure, rules);
 }
 
 /** Reads the handler's response so that retries can replay it. Used when the client got a different response. */
-async function readOwnResponse(
-  end: HandlingEnd,
-  parts: StoredParts,
-  lost: AbortSignal,
+async function readHandlerResponse(
+  outcome: HandlerOutcome,
+  options: StorageOptions,
+  lostSignal: AbortSignal,
 ): Promise<StoredResponse> {
-  const { ownResponse, isOvertaken } = end;
+  const { handlerResponse, isPreempted } = outcome;
   // Don't store the handler's response if a middleware error is the only reason that the client didn't get it. The
   // middleware may have thrown in order to withhold the response.
-  if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
+  if (handlerResponse === undefined || !isPreempted) return INTERRUPTED;
   try {
-    return await finishUnsent(await readCopy(cloneOf(ownResponse), parts), ownResponse, lost);
+    return await drainIfNotStored(
+      await readCopy(cloneOf(handlerResponse), options),
+      handlerResponse,
+      lostSignal,
+    );
   } catch {
     return INTERRUPTED;
   }
 }
 
-async function readCopy(copy: Response, parts: StoredParts): Promise<StoredResponse> {
-  const { stored, unread } = await readResponse(copy, parts, watchEnd);
+async function readCopy(copy: Response, options: StorageOptions): Promise<StoredResponse> {
+  const { stored, unread } = await readResponse(copy, options, withEndTracking);
   // Cancel the copy, or it would buffer everything read from the original.
   unread.body?.cancel().catch(() => {});
   return stored;
@@ -106,12 +110,12 @@ async function readCopy(copy: Response, parts: StoredParts): Promise<StoredRespo
  * Drains the body if the response isn't stored. No client will read that body, so the code that writes it would
  * otherwise stall.
  */
-async function finishUnsent(
+async function drainIfNotStored(
   stored: StoredResponse,
   response: Response,
-  lost: AbortSignal,
+  lostSignal: AbortSignal,
 ): Promise<StoredResponse> {
   if (!("notKept" in stored)) return stored;
-  await discardBody(response, lost);
+  await discardBody(response, lostSignal);
   return INTERRUPTED;
 }

@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Bytes } from "../bodies.ts";
 import { type BodyLimits, bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
-import { takeBody } from "./buffer-body.ts";
+import { bufferBody } from "./buffer-body.ts";
 
 /** Later handlers can read the body again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {
@@ -13,7 +13,7 @@ export async function readBody(c: Context, limits: BodyLimits): Promise<RequestB
     return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
   const { bodyUsed } = c.req.raw;
   const maxBytes = bodyUsed ? limits.parsed : limits.unread;
-  const bytes = bodyUsed ? await readAgain(c) : await takeBody(c, maxBytes);
+  const bytes = bodyUsed ? await readCachedBody(c) : await bufferBody(c, maxBytes);
   if (bytes === undefined || bytes.length > maxBytes) {
     c.req.raw.body?.cancel().catch(() => {});
     throw bodyTooLarge(maxBytes);
@@ -22,7 +22,7 @@ export async function readBody(c: Context, limits: BodyLimits): Promise<RequestB
 }
 
 /** Returns a body already read by other middleware, such as a validator. Hono caches reads through `c.req`. */
-async function readAgain(c: Context): Promise<Bytes> {
+async function readCachedBody(c: Context): Promise<Bytes> {
   try {
     return new Uint8Array(await c.req.arrayBuffer());
   } catch (cause) {

@@ -1,60 +1,60 @@
 import type { Context } from "hono";
 import { abortWith, onAbort } from "../../core/abort.ts";
 import { BodyRelay } from "../../core/calls/body-relay.ts";
-import { copyOf, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
+import { copyResponse, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
 import { isStream, readUpTo } from "../bodies.ts";
-import { briefly } from "../time-limit.ts";
+import { waitBriefly } from "../time-limit.ts";
 import { trackEnd } from "./tracking/body-end.ts";
 import { replaceWithCopy } from "./tracking/context-writes.ts";
 import { isSameResponse } from "./tracking/step-run.ts";
 
 /** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
-const COLLECTED_BYTES = 65_536;
+const MAX_BUFFERED_BYTES = 65_536;
 
 /** Replaces `c.res` with a copy that holds back its last byte until `release` finishes. `release` must not reject. */
 export async function sendUnderLock(
   c: Context,
-  lost: AbortSignal,
+  lostSignal: AbortSignal,
   release: () => Promise<void>,
 ): Promise<void> {
   const response = c.res;
   if (response.body === null) return release();
   const reportEnd = trackEnd(response.body);
-  const { body, head } = await partsToCopy(response, response.body, lost);
-  if (lost.aborted) {
-    body.cancel(lost.reason).catch(() => {});
+  const { body, head } = await partsToCopy(response, response.body, lostSignal);
+  if (lostSignal.aborted) {
+    body.cancel(lostSignal.reason).catch(() => {});
     reportEnd("cancelled");
-    throw lost.reason;
+    throw lostSignal.reason;
   }
 
-  const stop = new AbortController();
-  const stopReading = () => abortWith(stop, lost.reason);
+  const readAbort = new AbortController();
+  const stopReading = () => abortWith(readAbort, lostSignal.reason);
   const relay = new BodyRelay(body, head.headers, {
     signal: c.req.raw.signal,
     // Losing the lease doesn't interrupt a client's stream. The source is canceled only once the client is gone too.
     onCancel() {
-      if (lost.aborted) stopReading();
-      else onAbort(lost, stopReading);
-      return briefly(released);
+      if (lostSignal.aborted) stopReading();
+      else onAbort(lostSignal, stopReading);
+      return waitBriefly(released);
     },
   });
-  const collect = () =>
-    relay.collect(COLLECTED_BYTES).catch((error: unknown) => {
+  const bufferResponse = () =>
+    relay.collect(MAX_BUFFERED_BYTES).catch((error: unknown) => {
       reportEnd("ended");
       throw error;
     });
 
-  if (!isStream(response) && !isChunked(response) && (await collect())) {
+  if (!isStream(response) && !isChunked(response) && (await bufferResponse())) {
     reportEnd("ended");
-    lost.throwIfAborted();
+    lostSignal.throwIfAborted();
     void relay.close();
-    const taken = await readUpTo(relay.body, COLLECTED_BYTES);
+    const buffered = await readUpTo(relay.body, MAX_BUFFERED_BYTES);
     await release();
-    return replaceWithCopy(c, new Response("whole" in taken ? taken.whole : taken.longer, head));
+    return replaceWithCopy(c, new Response("whole" in buffered ? buffered.whole : buffered.longer, head));
   }
   const released: Promise<void> = relay
-    .readSource(stop.signal)
-    .finally(() => reportEnd(stop.signal.aborted ? "cancelled" : "ended"))
+    .readSource(readAbort.signal)
+    .finally(() => reportEnd(readAbort.signal.aborted ? "cancelled" : "ended"))
     .finally(release);
   void released.then(
     () => relay.close(),
@@ -65,5 +65,5 @@ export async function sendUnderLock(
   // Hono drops the body of a HEAD response without reading it.
   const isHead = c.req.method === "HEAD";
   if (isHead) await relay.body.cancel();
-  replaceWithCopy(c, isHead ? new Response(null, head) : copyOf(response, { body: relay.body, head }));
+  replaceWithCopy(c, isHead ? new Response(null, head) : copyResponse(response, { body: relay.body, head }));
 }

@@ -1,5 +1,5 @@
 import type { Bytes } from "../bodies.ts";
-import { briefly } from "../time-limit.ts";
+import { waitBriefly } from "../time-limit.ts";
 
 type Body = ReadableStream<Bytes>;
 
@@ -17,7 +17,7 @@ export function splitBody(
     async pull(controller) {
       const { done, value } = await reader.read();
       if (!done) return controller.enqueue(value);
-      await briefly(stored);
+      await waitBriefly(stored);
       controller.close();
     },
     // Don't wait, because canceling one branch of a tee settles only when the other has finished.

@@ -7,17 +7,17 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 export interface AwaitedReply {
   watch(callbacks: readonly unknown[]): unknown[];
   /** Resolves if the handler is still waiting after its response closes, meaning it will never resume. */
-  readonly stranded: Promise<void>;
+  readonly stalled: Promise<void>;
 }
 
-export function followAwaitedReply(target: ServerResponse): AwaitedReply {
-  const stranded = withResolvers<void>();
+export function trackAwaitedReply(target: ServerResponse): AwaitedReply {
+  const stalled = withResolvers<void>();
 
   function watch(callbacks: readonly unknown[]): unknown[] {
     let hasSettled = false;
-    const checkSoon = () => setImmediate(() => hasSettled || stranded.resolve());
-    if (target.closed) checkSoon();
-    else target.once("close", checkSoon);
+    const scheduleCheck = () => setImmediate(() => hasSettled || stalled.resolve());
+    if (target.closed) scheduleCheck();
+    else target.once("close", scheduleCheck);
     return callbacks.map((callback) => {
       if (typeof callback !== "function") return callback;
       return (value: unknown) => {
@@ -27,5 +27,5 @@ export function followAwaitedReply(target: ServerResponse): AwaitedReply {
     });
   }
 
-  return { watch, stranded: stranded.promise };
+  return { watch, stalled: stalled.promise };
 }

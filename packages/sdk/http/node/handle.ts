@@ -4,10 +4,10 @@ import type { Guard } from "../idempotency.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { idempotentRun, setRun } from "../run.ts";
-import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
+import { describeParsedBody, headOf, type ParsedRequest } from "./request.ts";
 import { toHeaders } from "./response-head.ts";
-import { bufferResponse, outputOf, send, sendInstead } from "./send.ts";
-import { followHandler, type NodeCall, type NodeWork } from "./track-handler.ts";
+import { bufferResponse, outputOf, send, sendInsteadOfHandler } from "./send.ts";
+import { type NodeCall, type TrackedNodeHandler, trackHandler } from "./track-handler.ts";
 
 /** A handler whose types are inferred from its route, so no framework has to be imported. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types
@@ -33,47 +33,47 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
   guard: Guard<Args>,
   { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,
 ): Promise<unknown> {
-  const [parsed, given] = args;
-  const head = headOf(request, parsed.originalUrl ?? request.url ?? "/", response);
+  const [parsedRequest, given] = args;
+  const head = headOf(request, parsedRequest.originalUrl ?? request.url ?? "/", response);
   const output = outputOf(response);
   const started = withResolvers<unknown>();
-  let work: NodeWork | undefined;
+  let tracked: TrackedNodeHandler | undefined;
 
-  async function answer(): Promise<unknown> {
+  async function respond(): Promise<unknown> {
     const outcome = await guard({
       request: head,
       args,
       platform: {},
-      enclosing: idempotentRun(parsed),
-      readBody: (limits) => describeParsed(request, head, parsed, limits),
-      isAnswered: () => response.headersSent || hasTimedOut(),
+      enclosingRun: idempotentRun(parsedRequest),
+      readBody: (limits) => describeParsedBody(request, head, parsedRequest, limits),
+      hasResponded: () => response.headersSent || hasTimedOut(),
       start(run, rules) {
-        setRun(parsed, run);
-        const inherited = toHeaders(Object.entries(headers));
-        work = followHandler(
+        setRun(parsedRequest, run);
+        const inheritedHeaders = toHeaders(Object.entries(headers));
+        tracked = trackHandler(
           { request, response, given, callHandler, hasTimedOut },
           output,
-          { ...rules, inherited },
+          { ...rules, inheritedHeaders },
           run.signal,
         );
         // Return the handler's result to the framework without waiting for `guard`. `guard` waits for a response to
         // store, and the framework can't send that response until it sees the handler finish.
-        started.resolve(work.result);
-        return work;
+        started.resolve(tracked.result);
+        return tracked;
       },
     }).catch((error: unknown) => {
       if (error instanceof Problem) return error.toResponse();
-      work?.release();
+      tracked?.release();
       throw error;
     });
     if (outcome === "unguarded") return callHandler(given, (_, next) => next());
     if (outcome !== "answered") {
-      const ours = await bufferResponse(outcome, headers);
-      if (!response.headersSent) (work ? sendInstead : send)(response, output, ours);
+      const responseData = await bufferResponse(outcome, headers);
+      if (!response.headersSent) (tracked ? sendInsteadOfHandler : send)(response, output, responseData);
     }
-    work?.release();
-    return work?.result;
+    tracked?.release();
+    return tracked?.result;
   }
 
-  return Promise.race([started.promise, answer()]);
+  return Promise.race([started.promise, respond()]);
 }

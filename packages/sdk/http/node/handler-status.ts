@@ -5,55 +5,57 @@ import type { ServerResponse } from "node:http";
 // through that proxy counts as the handler's.
 
 /**
- * @param given - The framework's response: `target`, or an object that contains it.
+ * @param frameworkResponse - The framework's response: `target`, or an object that contains it.
  * @param onStatus - Called when the handler sets a status, and again when it ends the response.
  * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it's sent.
  * Receives the arguments to `then` and returns the ones to forward.
  */
-export function watchStatus<Given extends object>(
-  given: Given,
+export function trackHandlerStatus<FrameworkResponse extends object>(
+  frameworkResponse: FrameworkResponse,
   target: ServerResponse,
   onStatus: (status: number) => void,
   onAwait: (callbacks: unknown[]) => unknown[],
-): Given {
-  const proxies = new Map<unknown, object>([given, target].map((real) => [real, proxyOf(real)]));
-  const forHandler = (value: unknown) => proxies.get(value) ?? value;
-  let own: number | undefined;
+): FrameworkResponse {
+  const proxies = new Map<unknown, object>(
+    [frameworkResponse, target].map((original) => [original, proxyOf(original)]),
+  );
+  const toProxy = (value: unknown) => proxies.get(value) ?? value;
+  let handlerStatus: number | undefined;
 
-  function watched<T>(act: () => T): T {
-    if (target.writableEnded) return act();
+  function withStatusTracking<T>(action: () => T): T {
+    if (target.writableEnded) return action();
     const before = target.statusCode;
-    const result = act();
+    const result = action();
     const isChanged = target.statusCode !== before;
-    if (isChanged) own = target.statusCode;
-    if (own && (isChanged || target.writableEnded)) onStatus(own);
+    if (isChanged) handlerStatus = target.statusCode;
+    if (handlerStatus && (isChanged || target.writableEnded)) onStatus(handlerStatus);
     return result;
   }
 
-  function proxyOf(real: object): object {
-    return new Proxy(real, {
-      set: (_, key, value) => watched(() => Reflect.set(real, key, value)),
+  function proxyOf(original: object): object {
+    return new Proxy(original, {
+      set: (_, key, value) => withStatusTracking(() => Reflect.set(original, key, value)),
       get(_, key) {
-        const value: unknown = Reflect.get(real, key);
-        if (isReadOnly(real, key)) return value;
-        if (!isMethod(key, value)) return forHandler(value);
+        const value: unknown = Reflect.get(original, key);
+        if (isReadOnly(original, key)) return value;
+        if (!isMethod(key, value)) return toProxy(value);
         // Call with the real object, because Node compares `this` with the response that owns the socket.
         return function (this: unknown, ...args: unknown[]) {
-          const passed = key === "then" ? onAwait(args) : args;
-          const self = this === proxies.get(real) ? real : this;
-          return forHandler(watched(() => value.apply(self, passed)));
+          const forwardedArgs = key === "then" ? onAwait(args) : args;
+          const self = this === proxies.get(original) ? original : this;
+          return toProxy(withStatusTracking(() => value.apply(self, forwardedArgs)));
         };
       },
     });
   }
 
-  return forHandler(given) as Given;
+  return toProxy(frameworkResponse) as FrameworkResponse;
 }
 
 /** JavaScript forbids a proxy from returning a different value for these members. */
 function isReadOnly(object: object, key: PropertyKey): boolean {
-  const member = Object.getOwnPropertyDescriptor(object, key);
-  return member?.writable === false && !member.configurable;
+  const descriptor = Object.getOwnPropertyDescriptor(object, key);
+  return descriptor?.writable === false && !descriptor.configurable;
 }
 
 /** A function with properties is treated as an object, like Express's `response.app`. */

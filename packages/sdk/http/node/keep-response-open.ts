@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import { Socket } from "node:net";
-import { overlay } from "./override-members.ts";
+import { overrideMembers } from "./override-members.ts";
 
 // Streams, file transfers, and compression stop silently when they see a closed response. There would then be no way to
 // tell whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the
@@ -9,44 +9,44 @@ import { overlay } from "./override-members.ts";
 
 const END_EVENTS = ["finish", "close"];
 
-export interface KeptOpen {
+export interface OpenResponse {
   /** Whether the connection closed without the handler knowing. */
-  isCallerGone(): boolean;
+  isDisconnected(): boolean;
   /**
    * Runs `call` as soon as the handler listens for `close` or checks whether the response is closed. Runs it
    * immediately if the handler is already listening.
    */
-  onInterest(call: () => void): void;
+  onCloseCheck(callback: () => void): void;
   /** Lets the handler see the response's real state. */
   stop(): void;
 }
 
 /** Must be called before the handler. */
-export function keepOpen(target: ServerResponse, onCallerGone: () => void): KeptOpen {
-  const inFront = new Set(END_EVENTS.flatMap((event) => target.rawListeners(event)));
+export function keepResponseOpen(target: ServerResponse, onDisconnect: () => void): OpenResponse {
+  const upstreamListeners = new Set(END_EVENTS.flatMap((event) => target.rawListeners(event)));
   const emit = target.emit.bind(target) as (event: string, ...args: unknown[]) => boolean;
-  const withheld = new Set<string>();
-  let showClosed: (() => void) | undefined;
+  const deferredEvents = new Set<string>();
+  let restoreClosedState: (() => void) | undefined;
   let isStopped = false;
-  let showInterest = () => {};
+  let notifyCloseCheck = () => {};
 
   function notify(event: string, group: "in front" | "handler"): void {
     for (const listener of target.rawListeners(event))
-      if (inFront.has(listener) === (group === "in front")) listener.call(target);
+      if (upstreamListeners.has(listener) === (group === "in front")) listener.call(target);
   }
 
   function hideClose(): void {
-    withheld.add("close");
-    showClosed ??= lookOpen(target, () => showInterest());
+    deferredEvents.add("close");
+    restoreClosedState ??= fakeOpenState(target, () => notifyCloseCheck());
     // Wake any stream that's waiting for `drain`, because a closed connection never emits it.
     emit("drain");
-    onCallerGone();
+    onDisconnect();
   }
 
-  overlay(target, {
+  overrideMembers(target, {
     emit(event: string, ...args: unknown[]) {
       if (isStopped || !END_EVENTS.includes(event)) return emit(event, ...args);
-      withheld.add(event);
+      deferredEvents.add(event);
       notify(event, "in front");
       if (event === "close" && !isStopped) hideClose();
       return true;
@@ -55,19 +55,19 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
   if (target.closed) hideClose();
 
   return {
-    isCallerGone: () => showClosed !== undefined,
-    onInterest(call) {
-      showInterest = call;
-      target.on("newListener", (event) => event === "close" && queueMicrotask(call));
-      if (target.rawListeners("close").some((listener) => !inFront.has(listener))) call();
+    isDisconnected: () => restoreClosedState !== undefined,
+    onCloseCheck(callback) {
+      notifyCloseCheck = callback;
+      target.on("newListener", (event) => event === "close" && queueMicrotask(callback));
+      if (target.rawListeners("close").some((listener) => !upstreamListeners.has(listener))) callback();
     },
     stop() {
       if (isStopped) return;
       isStopped = true;
-      showClosed?.();
-      showClosed = undefined;
+      restoreClosedState?.();
+      restoreClosedState = undefined;
       // Deferred so that anything a listener throws surfaces as the app's own uncaught error.
-      for (const event of withheld) process.nextTick(notify, event, "handler");
+      for (const event of deferredEvents) process.nextTick(notify, event, "handler");
     },
   };
 }
@@ -75,23 +75,29 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
 /**
  * Returns an undo function.
  *
- * @param onAsk - Called when any code checks whether the response is closed.
+ * @param onCheck - Called when any code checks whether the response is closed.
  */
-function lookOpen(target: ServerResponse, onAsk: () => void): () => void {
+function fakeOpenState(target: ServerResponse, onCheck: () => void): () => void {
   // Provide a stand-in socket that isn't closed, because Express watches the socket while it sends a file.
   const socket = new Socket();
-  const open = { socket, closed: false, destroyed: false, writableFinished: false, writableNeedDrain: false };
-  const uncover = overlay(target, open);
+  const openState = {
+    socket,
+    closed: false,
+    destroyed: false,
+    writableFinished: false,
+    writableNeedDrain: false,
+  };
+  const restore = overrideMembers(target, openState);
   for (const key of ["socket", "closed", "destroyed"] as const)
     Object.defineProperty(target, key, {
       get() {
-        onAsk();
-        return open[key];
+        onCheck();
+        return openState[key];
       },
-      set: (value) => Reflect.set(open, key, value),
+      set: (value) => Reflect.set(openState, key, value),
     });
   return () => {
-    uncover();
+    restore();
     socket.destroy();
   };
 }

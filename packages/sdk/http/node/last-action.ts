@@ -6,27 +6,27 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 // Any other action may not reflect the handler's final outcome. For example, a callback may still be working after the
 // handler has returned. Or the handler's own timer may have sent a response while the handler was still running.
 
-export interface LastAct<Act> {
-  note(act: Act): void;
+export interface LastActionTracker<Action> {
+  record(action: Action): void;
   /** Marks the handler as finished. Only the first call counts. */
   end(): void;
   /** Resolves when `end()` is called. The value is the last action noted in that same event loop turn, if any. */
-  readonly known: Promise<Act | undefined>;
+  readonly known: Promise<Action | undefined>;
 }
 
-export function followLastAct<Act>(): LastAct<Act> {
-  const known = withResolvers<Act | undefined>();
-  let current: Act | undefined;
-  function forget(): void {
+export function trackLastAction<Action>(): LastActionTracker<Action> {
+  const lastAction = withResolvers<Action | undefined>();
+  let current: Action | undefined;
+  function clear(): void {
     current = undefined;
   }
   return {
-    note(act) {
-      current = act;
+    record(action) {
+      current = action;
       // Unlike `setImmediate`, this runs after all pending promise callbacks but before the next timer or I/O.
-      queueMicrotask(() => process.nextTick(forget));
+      queueMicrotask(() => process.nextTick(clear));
     },
-    end: () => known.resolve(current),
-    known: known.promise,
+    end: () => lastAction.resolve(current),
+    known: lastAction.promise,
   };
 }

@@ -1,23 +1,23 @@
 import { ServerResponse } from "node:http";
 
 /** Overrides an object's members, including getters. Returns a function that restores them. */
-export function overlay(target: object, members: object): () => void {
-  const covered = Object.keys(members).map(
+export function overrideMembers(target: object, members: object): () => void {
+  const originals = Object.keys(members).map(
     (key) => [key, Object.getOwnPropertyDescriptor(target, key)] as const,
   );
   Object.defineProperties(target, Object.getOwnPropertyDescriptors(members));
   return () => {
-    for (const [key, before] of covered)
-      if (before) Object.defineProperty(target, key, before);
+    for (const [key, descriptor] of originals)
+      if (descriptor) Object.defineProperty(target, key, descriptor);
       else Reflect.deleteProperty(target, key);
   };
 }
 
-export function spareOf(target: ServerResponse): ServerResponse {
-  const spare = new ServerResponse(target.req);
-  spare.statusCode = target.statusCode;
-  for (const [name, value] of headersOf(target)) spare.setHeader(name, value);
-  return spare;
+export function createScratchResponse(target: ServerResponse): ServerResponse {
+  const scratchResponse = new ServerResponse(target.req);
+  scratchResponse.statusCode = target.statusCode;
+  for (const [name, value] of headersOf(target)) scratchResponse.setHeader(name, value);
+  return scratchResponse;
 }
 
 export function headersOf(target: ServerResponse) {
@@ -31,21 +31,26 @@ const HEADER_METHODS = [
   ...["getHeader", "getHeaders", "getHeaderNames", "hasHeader"],
 ] as const;
 
-/** Redirects the app's status and header access to `spare`. Returns an undo function. */
-export function showSpare(target: ServerResponse, spare: ServerResponse): () => void {
-  return overlay(target, {
-    ...Object.fromEntries(HEADER_METHODS.map((name) => [name, Reflect.get(spare, name).bind(spare)])),
+/** Redirects the app's status and header access to `scratchResponse`. Returns an undo function. */
+export function redirectToScratchResponse(
+  target: ServerResponse,
+  scratchResponse: ServerResponse,
+): () => void {
+  return overrideMembers(target, {
+    ...Object.fromEntries(
+      HEADER_METHODS.map((name) => [name, Reflect.get(scratchResponse, name).bind(scratchResponse)]),
+    ),
     get headersSent() {
-      return spare.headersSent;
+      return scratchResponse.headersSent;
     },
     get writableEnded() {
-      return spare.writableEnded;
+      return scratchResponse.writableEnded;
     },
     get statusCode() {
-      return spare.statusCode;
+      return scratchResponse.statusCode;
     },
     set statusCode(status) {
-      spare.statusCode = status;
+      scratchResponse.statusCode = status;
     },
   });
 }

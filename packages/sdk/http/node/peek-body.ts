@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Bytes } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
-import { hasAllArrived } from "./preserve-request-body.ts";
+import { isBodyComplete } from "./preserve-request-body.ts";
 
 /**
  * Reads an unparsed body and puts it back for the handler.
@@ -13,14 +13,14 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
   let length = 0;
   return new Promise((resolve, reject) => {
     /** Returns true when done. Reads and unshifts in one step, because nothing can be put back after `end` fires. */
-    function take(): boolean {
+    function readAvailable(): boolean {
       while (request.readableLength > 0) {
         const chunk: Buffer = request.read();
         chunks.push(chunk);
         length += chunk.length;
       }
-      if (length <= maxBytes && !hasAllArrived(request)) return false;
-      request.off("readable", take);
+      if (length <= maxBytes && !isBodyComplete(request)) return false;
+      request.off("readable", readAvailable);
       if (length > maxBytes) {
         request.resume();
         reject(bodyTooLarge(maxBytes));
@@ -33,6 +33,6 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
     }
     signal.throwIfAborted();
     signal.addEventListener("abort", () => reject(signal.reason));
-    if (!take()) request.on("readable", take);
+    if (!readAvailable()) request.on("readable", readAvailable);
   });
 }

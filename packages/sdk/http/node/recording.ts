@@ -2,23 +2,23 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Bytes } from "../bodies.ts";
-import { keepOpen } from "./keep-response-open.ts";
-import { overlay, showSpare, spareOf } from "./override-members.ts";
-import { type Head, readHead } from "./response-head.ts";
-import { callBack, type Output, withoutCallback } from "./send.ts";
-import { followStream } from "./track-stream.ts";
+import { keepResponseOpen } from "./keep-response-open.ts";
+import { createScratchResponse, overrideMembers, redirectToScratchResponse } from "./override-members.ts";
+import { type ResponseHead, readHead } from "./response-head.ts";
+import { type OutputMethods, scheduleCallback, withoutCallback } from "./send.ts";
+import { trackStream } from "./track-stream.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
 // Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.
 
-export interface Recorded extends Head {
+export interface RecordedResponse extends ResponseHead {
   /** Errors if the response is interrupted. */
   readonly body: ReadableStream<Bytes>;
 }
 
 export interface Recording {
   /** Resolves when the response starts, or to `undefined` if it's interrupted first. */
-  readonly begun: Promise<Recorded | undefined>;
+  readonly started: Promise<RecordedResponse | undefined>;
   /** Marks the handler as failed. A response that already started won't be completed. */
   fail(): void;
   stop(): void;
@@ -32,91 +32,93 @@ export interface Recording {
  * @param output - Where calls are forwarded. Its methods may be replaced later.
  * @param maxBytes - The largest body that can be stored.
  */
-export function record(
+export function startRecording(
   request: IncomingMessage,
   target: ServerResponse,
-  output: Output,
+  output: OutputMethods,
   maxBytes: number,
 ): Recording {
-  const begun = withResolvers<Recorded | undefined>();
-  const callerGone = withResolvers<void>();
-  const connection = keepOpen(target, callerGone.resolve);
-  const stream = followStream(request, target, connection, callerGone.promise, stop);
+  const started = withResolvers<RecordedResponse | undefined>();
+  const disconnected = withResolvers<void>();
+  const connection = keepResponseOpen(target, disconnected.resolve);
+  const stream = trackStream(request, target, connection, disconnected.promise, stop);
   const destroy = target.destroy.bind(target);
-  let copy: ReadableStreamDefaultController<Bytes> | undefined;
+  let bodyController: ReadableStreamDefaultController<Bytes> | undefined;
   const body = new ReadableStream<Bytes>({
     start(controller) {
-      copy = controller;
+      bodyController = controller;
     },
   });
   let length = 0;
-  let hasBegun = false;
+  let hasStarted = false;
   let hasEnded = false;
   let isReleased = false;
-  let heldCalls: (() => void)[] | undefined;
+  let deferredCalls: (() => void)[] | undefined;
 
   /**
    * @param head - The status and headers, read before the write is forwarded. Upstream middleware changes them during
    * the write, and will make the same changes again on replay.
    */
-  function add(head: Head | undefined, [chunk, encoding]: readonly unknown[] = []): void {
-    if (head) begun.resolve({ ...head, body });
-    hasBegun = true;
-    if (!copy || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
+  function recordWrite(head: ResponseHead | undefined, [chunk, encoding]: readonly unknown[] = []): void {
+    if (head) started.resolve({ ...head, body });
+    hasStarted = true;
+    if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
     const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
     length += bytes.length;
-    copy.enqueue(bytes);
+    bodyController.enqueue(bytes);
   }
-  const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
+  const headIfFirst = (args?: unknown[]) => (hasStarted ? undefined : readHead(target, args));
 
   /** Has no effect once the response has ended. */
-  function cutOff(): void {
-    begun.resolve(undefined);
-    copy?.error(new Error("the response was interrupted."));
-    copy = undefined;
+  function interrupt(): void {
+    started.resolve(undefined);
+    bodyController?.error(new Error("the response was interrupted."));
+    bodyController = undefined;
   }
 
   function stop(): void {
-    cutOff();
+    interrupt();
     connection.stop();
     stream.stop();
   }
 
-  overlay(target, {
+  overrideMembers(target, {
     writeHead(...args: unknown[]) {
       const head = headIfFirst(args);
       const result = output.writeHead(...args);
-      add(head);
+      recordWrite(head);
       return result;
     },
     write(...args: unknown[]) {
-      if (heldCalls) return heldCalls.push(() => output.write(...args)) > 0;
+      if (deferredCalls) return deferredCalls.push(() => output.write(...args)) > 0;
       // In HTTP/2, `end` writes its chunk through this method.
       if (hasEnded) return output.write(...args);
       const head = headIfFirst();
-      const isGone = connection.isCallerGone();
-      const hasRoom = stream.write(() => output.write(...(isGone ? withoutCallback(args) : args)));
-      add(head, args);
-      if (!isGone) return hasRoom;
+      const isDisconnected = connection.isDisconnected();
+      const canWriteMore = stream.write(() =>
+        output.write(...(isDisconnected ? withoutCallback(args) : args)),
+      );
+      recordWrite(head, args);
+      if (!isDisconnected) return canWriteMore;
       // A closed connection never runs the write callback or emits `drain`, so run the callback here. Report
       // backpressure only once the body is too large to store.
-      callBack(args);
+      scheduleCallback(args);
       return length <= maxBytes;
     },
     end(...args: unknown[]) {
-      if (heldCalls) return heldCalls.push(() => output.end(...args)) && target;
+      if (deferredCalls) return deferredCalls.push(() => output.end(...args)) && target;
       const head = headIfFirst();
       hasEnded = isReleased;
-      const result = isReleased ? stream.write(() => output.end(...args)) : holdEnd(args);
-      add(head, args);
-      copy?.close();
-      copy = undefined;
+      const result = isReleased ? stream.write(() => output.end(...args)) : deferEnd(args);
+      recordWrite(head, args);
+      bodyController?.close();
+      bodyController = undefined;
       return result;
     },
     destroy(error?: Error) {
-      cutOff();
+      interrupt();
       return destroy(error);
     },
   });
@@ -125,29 +127,32 @@ export function record(
    * Delays the real `end` but makes the response look ended to the app, by ending a detached copy. The copy throws the
    * same errors that Node would, both for this call and for later changes.
    */
-  function holdEnd(args: unknown[]): ServerResponse {
-    const spare = spareOf(target);
-    Reflect.apply(spare.end, spare, withoutCallback(args));
-    const uncover = [showSpare(target, spare), overlay(target, { writeHead: spare.writeHead.bind(spare) })];
-    heldCalls = [...uncover, () => output.end(...args)];
+  function deferEnd(args: unknown[]): ServerResponse {
+    const scratchResponse = createScratchResponse(target);
+    Reflect.apply(scratchResponse.end, scratchResponse, withoutCallback(args));
+    const restoreFns = [
+      redirectToScratchResponse(target, scratchResponse),
+      overrideMembers(target, { writeHead: scratchResponse.writeHead.bind(scratchResponse) }),
+    ];
+    deferredCalls = [...restoreFns, () => output.end(...args)];
     return target;
   }
 
   // If a piped source closes early and the client has disconnected, no error handler will complete the response.
   target.on("pipe", (source: Readable) =>
-    source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
+    source.once("close", () => source.readableEnded === false && disconnected.promise.then(interrupt)),
   );
 
   return {
-    begun: begun.promise,
-    fail: () => void (hasBegun && cutOff()),
+    started: started.promise,
+    fail: () => void (hasStarted && interrupt()),
     stop,
     release() {
-      const calls = heldCalls ?? [];
-      heldCalls = undefined;
+      const calls = deferredCalls ?? [];
+      deferredCalls = undefined;
       isReleased = true;
       for (const call of calls) call();
     },
-    afterEnd: (call) => void (heldCalls ? heldCalls.push(call) : call()),
+    afterEnd: (call) => void (deferredCalls ? deferredCalls.push(call) : call()),
   };
 }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
 import { fingerprintsOf } from "../fingerprint.ts";
-import { describeParsed, type ParsedRequest } from "./request.ts";
+import { describeParsedBody, type ParsedRequest } from "./request.ts";
 
 const FORM = "multipart/form-data; boundary=x";
 const photo = Buffer.alloc(3, 1);
@@ -38,7 +38,7 @@ it.each<[string, string, ParsedRequest, string]>([
     const headers = new Headers({ "content-type": type, "content-length": "3" });
     const head = { method: "POST", url: "http://localhost/", headers, signal: new AbortController().signal };
     const request = { readableDidRead: true } as IncomingMessage;
-    const body = await describeParsed(request, head, parsed, { unread: 100, parsed: 100 });
+    const body = await describeParsedBody(request, head, parsed, { unread: 100, parsed: 100 });
     expect((await fingerprintsOf(head, ["content-type"], body)).exact).toEqual([stored]);
   },
 );

@@ -44,32 +44,36 @@ export function headOf(
  *
  * @throws Problem 413; HoldfastError `invalid-argument` if the parsed body can't be compared.
  */
-export async function describeParsed(
+export async function describeParsedBody(
   request: IncomingMessage,
   head: RequestHead,
-  { body: parsed, file, files }: ParsedRequest,
+  { body: parsedBody, file, files }: ParsedRequest,
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(head);
   // `parsed` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
   // parser may pass the request stream through.
-  const isParsed = parsed !== request && !isEmpty(parsed);
+  const isParsed = parsedBody !== request && !isEmpty(parsedBody);
   const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
   const maxBytes = isUnread ? limits.unread : limits.parsed;
   const length = Number(head.headers.get("content-length"));
   if (length > maxBytes) throw bodyTooLarge(maxBytes);
   if (isUnread) return describeBody(head, await peekBody(request, maxBytes, head.signal));
   const bytes =
-    parsed instanceof Uint8Array ? new Uint8Array(parsed) : new TextEncoder().encode(asText(parsed));
+    parsedBody instanceof Uint8Array
+      ? new Uint8Array(parsedBody)
+      : new TextEncoder().encode(asText(parsedBody));
   if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);
   if (!isMultipart(head)) return { bytes };
-  return { bytes: new Uint8Array(), fields: [asText(parsed), ...describeUploads([file, files])] };
+  return { bytes: new Uint8Array(), fields: [asText(parsedBody), ...describeUploads([file, files])] };
 }
 
 /** Checks the length of a buffer or string directly, because `Object.keys` would allocate a string per byte. */
-function isEmpty(parsed: unknown): boolean {
+function isEmpty(parsedBody: unknown): boolean {
   const contents =
-    parsed instanceof Uint8Array || typeof parsed === "string" ? parsed : Object.keys(parsed ?? {});
+    parsedBody instanceof Uint8Array || typeof parsedBody === "string"
+      ? parsedBody
+      : Object.keys(parsedBody ?? {});
   return contents.length === 0;
 }
 
@@ -83,19 +87,19 @@ function describeUploads(uploads: unknown): unknown[] {
 }
 
 /** Tries without a replacer first, because a replacer would be called for every byte of an uploaded Buffer. */
-function toJson(parsed: unknown): string | undefined {
+function toJson(parsedBody: unknown): string | undefined {
   try {
-    return JSON.stringify(parsed);
+    return JSON.stringify(parsedBody);
   } catch {
     // A validator may have produced a BigInt, which JSON doesn't support.
-    return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value));
+    return JSON.stringify(parsedBody, (_, value) => (typeof value === "bigint" ? `${value}n` : value));
   }
 }
 
-function asText(parsed: unknown): string {
-  if (typeof parsed === "string") return parsed;
+function asText(parsedBody: unknown): string {
+  if (typeof parsedBody === "string") return parsedBody;
   try {
-    return toJson(parsed) ?? "";
+    return toJson(parsedBody) ?? "";
   } catch {
     throw invalid(
       "idempotent: the parsed body isn't plain data, so it can't be compared with the first request's. Set " +

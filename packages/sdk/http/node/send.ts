@@ -1,11 +1,11 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { overlay, showSpare, spareOf } from "./override-members.ts";
+import { createScratchResponse, overrideMembers, redirectToScratchResponse } from "./override-members.ts";
 
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
-export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
+export type OutputMethods = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
-export function outputOf(target: ServerResponse): Output {
-  const { writeHead, write, end } = target as unknown as Output;
+export function outputOf(target: ServerResponse): OutputMethods {
+  const { writeHead, write, end } = target as unknown as OutputMethods;
   return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
 }
 
@@ -16,23 +16,23 @@ export interface NodeResponseData {
   readonly body: Buffer;
 }
 
-/** @param added - Headers the framework collected for every response, such as CORS headers. */
+/** @param frameworkHeaders - Headers the framework collected for every response, such as CORS headers. */
 export async function bufferResponse(
   response: Response,
-  added: OutgoingHttpHeaders,
+  frameworkHeaders: OutgoingHttpHeaders,
 ): Promise<NodeResponseData> {
   const body = Buffer.from(await response.arrayBuffer());
-  const length = body.length > 0 && { "content-length": body.length };
+  const lengthHeader = body.length > 0 && { "content-length": body.length };
   return {
     status: response.status,
-    headers: { ...added, ...Object.fromEntries(response.headers), ...length },
+    headers: { ...frameworkHeaders, ...Object.fromEntries(response.headers), ...lengthHeader },
     body,
   };
 }
 
 export function send(
   target: ServerResponse,
-  output: Output,
+  output: OutputMethods,
   { status, headers, body }: NodeResponseData,
 ): void {
   for (const [name, value] of Object.entries(headers)) if (value !== undefined) target.setHeader(name, value);
@@ -45,38 +45,42 @@ export function send(
  * Responds to the client while the handler keeps running. The handler sees an unsent response and writes to it as
  * usual. That output is only recorded, so a retry can replay it.
  */
-export function sendInstead(target: ServerResponse, output: Output, answer: NodeResponseData): void {
-  const spare = spareOf(target);
+export function sendInsteadOfHandler(
+  target: ServerResponse,
+  output: OutputMethods,
+  response: NodeResponseData,
+): void {
+  const scratchResponse = createScratchResponse(target);
   for (const name of target.getHeaderNames()) target.removeHeader(name);
-  send(target, output, answer);
+  send(target, output, response);
 
-  showSpare(target, spare);
+  redirectToScratchResponse(target, scratchResponse);
   const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;
-  overlay(target, {
+  overrideMembers(target, {
     finished: false,
     // Loggers read the status on `finish` or `close`. Show them the status that was sent, not the handler's.
     emit(event: string, ...args: unknown[]) {
       if (event !== "finish" && event !== "close") return emit(event, ...args);
-      const uncover = overlay(target, { statusCode: answer.status });
+      const restore = overrideMembers(target, { statusCode: response.status });
       const hadListeners = emit(event, ...args);
-      uncover();
+      restore();
       return hadListeners;
     },
   });
-  output.writeHead = (...args) => Reflect.apply(spare.writeHead, spare, args) && target;
+  output.writeHead = (...args) => Reflect.apply(scratchResponse.writeHead, scratchResponse, args) && target;
   output.write = (...args) => {
-    if (!spare.headersSent) spare.writeHead(spare.statusCode);
-    callBack(args);
+    if (!scratchResponse.headersSent) scratchResponse.writeHead(scratchResponse.statusCode);
+    scheduleCallback(args);
     return true;
   };
   output.end = (...args) => {
-    spare.end();
-    callBack(args);
+    scratchResponse.end();
+    scheduleCallback(args);
     return target;
   };
 }
 
-export function callBack(args: readonly unknown[]): void {
+export function scheduleCallback(args: readonly unknown[]): void {
   const callback = args.find((argument) => typeof argument === "function");
   if (callback) setImmediate(() => callback());
 }

@@ -2,20 +2,20 @@ import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import type { KeptOpen } from "./keep-response-open.ts";
-import { overlay } from "./override-members.ts";
-import { keepBody } from "./preserve-request-body.ts";
+import type { OpenResponse } from "./keep-response-open.ts";
+import { overrideMembers } from "./override-members.ts";
+import { preserveRequestBody } from "./preserve-request-body.ts";
 
-// `keepOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client
+// `keepResponseOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client
 // disconnects, so this module reveals the disconnect after a grace period.
 //
 // A handler that sees the disconnect may stop early, so its response isn't stored. A handler that never checks for a
 // disconnect still completes its response, which a retry can then get.
 
 /** Grace period for completing a stream after a disconnect, whether or not the handler checks for one. */
-const WITHOUT_CALLER_MS = 1800;
+const DISCONNECT_GRACE_MS = 1800;
 
-export interface FollowedStream {
+export interface StreamTracker {
   /**
    * Runs a Node call that writes to the response. If Node checks whether the response is closed during the call, that
    * doesn't count as the handler checking.
@@ -27,53 +27,53 @@ export interface FollowedStream {
 /**
  * Must be called before the handler.
  *
- * @param onSeen - Called when a streaming handler can see that its client disconnected.
+ * @param onDisconnectVisible - Called when a streaming handler can see that its client disconnected.
  */
-export function followStream(
+export function trackStream(
   request: IncomingMessage,
   target: ServerResponse,
-  connection: KeptOpen,
-  callerGone: Promise<void>,
-  onSeen: () => void,
-): FollowedStream {
-  const begun = withResolvers();
-  const stopKeepingBody = keepBody(request);
+  connection: OpenResponse,
+  disconnected: Promise<void>,
+  onDisconnectVisible: () => void,
+): StreamTracker {
+  const started = withResolvers();
+  const stopPreservingBody = preserveRequestBody(request);
   let watchesConnection = false;
-  let isInNode = false;
+  let isInsideWrite = false;
 
-  function noteListener(event: string): void {
+  function onNewListener(event: string): void {
     watchesConnection ||= event === "close" || event === "aborted";
   }
 
   function write(call: () => unknown): unknown {
-    begun.resolve();
-    isInNode = true;
+    started.resolve();
+    isInsideWrite = true;
     try {
       return call();
     } finally {
-      isInNode = false;
+      isInsideWrite = false;
     }
   }
 
-  async function showClose(): Promise<void> {
-    await sleep(WITHOUT_CALLER_MS, undefined, { ref: false });
-    stopKeepingBody();
-    if (watchesConnection) onSeen();
-    else connection.onInterest(() => isInNode || onSeen());
+  async function revealDisconnect(): Promise<void> {
+    await sleep(DISCONNECT_GRACE_MS, undefined, { ref: false });
+    stopPreservingBody();
+    if (watchesConnection) onDisconnectVisible();
+    else connection.onCloseCheck(() => isInsideWrite || onDisconnectVisible());
   }
 
   // Test mocks may lack these methods.
   const emitters: (EventEmitter | undefined)[] = [request, request.socket];
-  for (const emitter of emitters) emitter?.on?.("newListener", noteListener);
+  for (const emitter of emitters) emitter?.on?.("newListener", onNewListener);
   const flushHeaders = target.flushHeaders?.bind(target);
-  overlay(target, { flushHeaders: () => write(flushHeaders) });
-  void Promise.all([begun.promise, callerGone]).then(showClose);
+  overrideMembers(target, { flushHeaders: () => write(flushHeaders) });
+  void Promise.all([started.promise, disconnected]).then(revealDisconnect);
 
   return {
     write,
     stop() {
-      for (const emitter of emitters) emitter?.off?.("newListener", noteListener);
-      stopKeepingBody();
+      for (const emitter of emitters) emitter?.off?.("newListener", onNewListener);
+      stopPreservingBody();
     },
   };
 }

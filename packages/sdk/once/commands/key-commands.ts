@@ -1,4 +1,4 @@
-import { storedChannel } from "../../core/commands/channels.ts";
+import { namespacedChannel } from "../../core/commands/channels.ts";
 import { subscribeTo } from "../../core/commands/connection.ts";
 import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
@@ -77,6 +77,6 @@ function finishArguments(namespace: string, request: FinishAsk): unknown[] {
     request.error ?? "",
     request.keepForMs,
     request.lockAtMostForMs,
-    storedChannel(namespace, onceChannel(taskLock(request.task))),
+    namespacedChannel(namespace, onceChannel(taskLock(request.task))),
   ];
 }

@@ -1,6 +1,6 @@
-import { storedChannel } from "../../core/commands/channels.ts";
+import { namespacedChannel } from "../../core/commands/channels.ts";
 import { workScripts } from "../../core/commands/piggyback.ts";
-import { decodeInteger, list, malformedReplyError, text } from "../../core/commands/replies.ts";
+import { decodeInteger, decodeList, decodeString, malformedReplyError } from "../../core/commands/replies.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, Store } from "../../core/index.ts";
 import { type CombinedCommands, decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
@@ -23,11 +23,11 @@ export type OnceBeginRequest = OnceCallId &
     readonly shareFailure: boolean;
   };
 
-export interface Succeeded extends Pick<FinishAsk, "result" | "resultTypes" | "remembered"> {
+export interface SucceededReply extends Pick<FinishAsk, "result" | "resultTypes" | "remembered"> {
   readonly state: "succeeded";
 }
 
-export interface Failed {
+export interface FailedReply {
   readonly state: "failed";
   readonly error: string;
   /** JSON describing the failure, stored in the result field. */
@@ -36,9 +36,9 @@ export interface Failed {
 
 export type OnceBeginReply =
   | { readonly state: "began"; readonly now: number; readonly attempt: number; readonly interrupted: boolean }
-  | Succeeded
+  | SucceededReply
   | { readonly state: "busy"; readonly attempt: number; readonly isRunning: boolean }
-  | Failed
+  | FailedReply
   | { readonly state: "mismatch" | "stale" };
 
 export type OnceFinishRequest = Pick<
@@ -57,7 +57,7 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
   if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
   const scripts = workScripts(store, namespace, emit);
   return {
-    async acquireAndBegin(request, ...acquire) {
+    async acquireAndBegin(request, ...acquireArgs) {
       const args = [
         request.id,
         request.lockAtMostForMs,
@@ -67,10 +67,13 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
         Number(request.shareFailure),
       ];
       const keys = taskKeys(namespace, request.task);
-      const { lock, work } = await scripts.acquire({ script: acquireAndBeginScript, keys, args }, ...acquire);
+      const { lock, work } = await scripts.acquire(
+        { script: acquireAndBeginScript, keys, args },
+        ...acquireArgs,
+      );
       return { lock, work: decodeBegin(work) };
     },
-    async finishAndRelease(request, ...release) {
+    async finishAndRelease(request, ...releaseArgs) {
       const args = [
         request.state,
         request.attempt,
@@ -80,11 +83,11 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
         Number(request.remembered),
         request.error ?? "",
         request.keepForMs,
-        storedChannel(namespace, onceChannel(taskLock(request.task))),
+        namespacedChannel(namespace, onceChannel(taskLock(request.task))),
       ];
       const keys = taskKeys(namespace, request.task);
       const work = { script: finishAndReleaseScript, keys, args };
-      return decodeFinishWithRelease(await scripts.release(work, ...release));
+      return decodeFinishWithRelease(await scripts.release(work, ...releaseArgs));
     },
     withdrawStart: ({ task, id }, options) =>
       store.run(withdrawStartScript, taskKeys(namespace, task), [id], options),
@@ -92,7 +95,7 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
 }
 
 function decodeBegin(reply: Reply): OnceBeginReply {
-  const [state, ...fields] = list(reply);
+  const [state, ...fields] = decodeList(reply);
   switch (state) {
     case "began": {
       const [now, attempt, interrupted] = fields;
@@ -105,11 +108,11 @@ function decodeBegin(reply: Reply): OnceBeginReply {
     }
     case "succeeded": {
       const [isStored, result, types] = fields;
-      const resultTypes = text(types);
+      const resultTypes = decodeString(types);
       return {
         state,
         remembered: isStored === 1,
-        result: text(result) || null,
+        result: decodeString(result) || null,
         ...(resultTypes && { resultTypes }),
       };
     }
@@ -119,7 +122,7 @@ function decodeBegin(reply: Reply): OnceBeginReply {
     }
     case "failed": {
       const [error, details] = fields;
-      return { state, error: text(error) || "Error", details: text(details) || null };
+      return { state, error: decodeString(error) || "Error", details: decodeString(details) || null };
     }
     case "mismatch":
     case "stale":

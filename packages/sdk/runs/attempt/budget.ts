@@ -34,8 +34,8 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
   return { waiting: share, renewals: share, rounds: 1 + Math.floor(share / REQUESTS_PER_RETRY) };
 }
 
-/** Returns the longest `lockAtMostForMs` that `ttlWithin` accepts with this TTL. */
-export function longestHoldMs({ renewals }: RequestBudget, ttlMs: number): number {
+/** Returns the longest `lockAtMostForMs` that `ttlWithinBudget` accepts with this TTL. */
+export function maxHoldWithinBudget({ renewals }: RequestBudget, ttlMs: number): number {
   return Math.floor((renewals * ttlMs) / RENEWALS_PER_TTL);
 }
 
@@ -44,7 +44,7 @@ export function longestHoldMs({ renewals }: RequestBudget, ttlMs: number): numbe
  *
  * @throws HoldfastError `invalid-argument` if `requestedMs` needs too many renewals.
  */
-export function ttlWithin(
+export function ttlWithinBudget(
   { renewals }: RequestBudget,
   lockAtMostForMs: number,
   requestedMs: number | undefined,

@@ -1,7 +1,7 @@
 import {
-  type AcquireWork,
   type LeaseWithWork,
   releaseWith,
+  type SendAcquireWithWork,
   supportsWork,
   tryAcquireWith,
 } from "../../core/calls/piggyback.ts";
@@ -26,7 +26,7 @@ export function combinedDatabase({ database }: TaskContext): OwnDatabase | undef
 interface CombinedStart<Reply> {
   /** How long to keep retrying during an outage. */
   readonly retryWindow: RunOptions;
-  readonly send: AcquireWork<Reply>;
+  readonly send: SendAcquireWithWork<Reply>;
   readonly withdrawStart: (options: RunOptions) => Promise<unknown>;
 }
 
@@ -37,12 +37,12 @@ export async function beginWithAcquire<Reply>(
   plan: Plan,
   { retryWindow, send, withdrawStart }: CombinedStart<Reply>,
 ): Promise<LeaseWithWork<Reply>> {
-  const limitsRequests = "job" in plan.params.task && (isWorkerd() || Number.isFinite(plan.budget.waiting));
+  const hasRequestLimit = "job" in plan.params.task && (isWorkerd() || Number.isFinite(plan.budget.waiting));
   const mayCancel = withResolvers<boolean>();
   let wasSent = false;
-  const trackedSend: AcquireWork<Reply> = (...acquire) => {
+  const trackedSend: SendAcquireWithWork<Reply> = (...acquireArgs) => {
     wasSent = true;
-    return send(...acquire);
+    return send(...acquireArgs);
   };
   try {
     const options = leaseOptions(plan, retryWindow);
@@ -51,14 +51,14 @@ export async function beginWithAcquire<Reply>(
       plan.lockName,
       options,
       trackedSend,
-      limitsRequests ? mayCancel.promise : undefined,
+      hasRequestLimit ? mayCancel.promise : undefined,
     );
     mayCancel.resolve(true);
     return acquired;
   } catch (error) {
     // The store may have started the attempt despite the error. Withdraw it, or the next call would mistake it for a
     // crash.
-    if (wasSent && limitsRequests && hasCode(error, "unavailable")) {
+    if (wasSent && hasRequestLimit && hasCode(error, "unavailable")) {
       context.background(
         withdrawWithBackoff(context.clock, plan.ttlMs, withdrawStart).then(mayCancel.resolve),
       );
@@ -72,11 +72,11 @@ export async function beginWithAcquire<Reply>(
 
 export function finishWithRelease(
   lease: Lease,
-  finishAlone: Finish,
-  send: (record: EndRecord, ...release: ReleaseArguments) => Promise<FinishedWithRelease>,
+  finishSeparately: Finish,
+  send: (record: EndRecord, ...releaseArgs: ReleaseArguments) => Promise<FinishedWithRelease>,
 ): Finish {
   return (record, options) => {
-    if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
-    return releaseWith(lease, (...release) => send(record, ...release));
+    if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishSeparately(record, options);
+    return releaseWith(lease, (...releaseArgs) => send(record, ...releaseArgs));
   };
 }

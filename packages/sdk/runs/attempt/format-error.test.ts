@@ -2,13 +2,13 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TASK_LIMITS } from "../validate.ts";
-import { errorText } from "./format-error.ts";
+import { formatError } from "./format-error.ts";
 
 const because = (message: string, cause: unknown) => new Error(message, { cause });
 const withCode = (error: Error, code: string) => Object.assign(error, { code });
 const systemError = (message: string, fields: object) => Object.assign(new Error(message), fields);
 
-describe("errorText", () => {
+describe("formatError", () => {
   const refused = (address: string) =>
     systemError(`connect ECONNREFUSED ${address}:80`, {
       syscall: "connect",
@@ -62,33 +62,33 @@ describe("errorText", () => {
       "Error: refused; caused by (42)",
     ],
   ])("formats %s", (_, error, text) => {
-    expect(errorText(error)).toBe(text);
+    expect(formatError(error)).toBe(text);
   });
 
   it("lists each error once if the causes form a cycle", () => {
     const inner = new Error("inner");
     inner.cause = because("outer", inner);
-    expect(errorText(inner.cause)).toBe("Error: outer; caused by Error: inner");
+    expect(formatError(inner.cause)).toBe("Error: outer; caused by Error: inner");
   });
 
   it("stops at a cause getter that throws, and truncates an infinite chain of causes", () => {
     const withCause = (get: () => unknown) => Object.defineProperty(new Error("a"), "cause", { get });
     const endless = (): Error => withCause(endless);
     expect(
-      errorText(
+      formatError(
         because(
           "outer",
           withCause(() => JSON.parse("{")),
         ),
       ),
     ).toBe("Error: outer; caused by Error: a");
-    expect(errorText(endless())).toContain("; …; caused by Error: a");
+    expect(formatError(endless())).toContain("; …; caused by Error: a");
   });
 
   it("keeps the first error and the last cause when truncating a long chain to the length limit", () => {
     let error = new Error("the disk is full");
     for (let depth = 20; depth > 0; depth--) error = because(`${depth} ${"😀 is long ".repeat(500)}`, error);
-    const text = errorText(error);
+    const text = formatError(error);
     expect(text).toMatch(/^Error: 1 😀.*; caused by Error: the disk is full$/);
     expect(text.length).toBeLessThanOrEqual(TASK_LIMITS.errorLength);
     expect(text.length).toBeGreaterThan(TASK_LIMITS.errorLength - 20);
@@ -96,7 +96,7 @@ describe("errorText", () => {
   });
 
   it("redacts a password that spans the truncation point", () => {
-    const text = errorText(
+    const text = formatError(
       `${"x".repeat(TASK_LIMITS.errorLength - 20)} redis://ann:s3cret-and-more@db.example`,
     );
     expect(text).not.toContain("s3cret");
@@ -130,7 +130,7 @@ const FORMS = [
   ['{"set-cookie":["', "sid=SECRET", '"]}'],
 ] as const;
 
-describe("errorText redaction in the top-level message", () => {
+describe("formatError redaction in the top-level message", () => {
   it.each<readonly [string, string, string]>([
     ...FORMS,
     ["POST https://api.telegram.org/bot123456:", "AA-SECRET", "/sendMessage"],
@@ -141,14 +141,14 @@ describe("errorText redaction in the top-level message", () => {
       `${before}${secret.replaceAll("SECRET", "dXNlcjpwYXNz")}${after} answered 500 for ann@b.example`,
       "no rows",
     );
-    expect(errorText(error)).toBe(
+    expect(formatError(error)).toBe(
       `Error: ${before}***${after} answered 500 for ann@b.example; caused by no rows`,
     );
   });
 
   it("redacts all parameter values of a failed query", () => {
     const query = "Failed query: insert\ninto a\nparams: ";
-    expect(errorText(`${query}O'Brien,{"a":1},two\nlines,SECRET`)).toBe(`${query}***`);
+    expect(formatError(`${query}O'Brien,{"a":1},two\nlines,SECRET`)).toBe(`${query}***`);
   });
 
   it.each([
@@ -169,11 +169,11 @@ describe("errorText redaction in the top-level message", () => {
     '{"errors":{"password":["is too short"],"email":["is taken"]}}',
     "Invalid arguments\nparams: userId is required",
   ])("leaves %j unchanged", (message) => {
-    expect(errorText(new Error(message))).toBe(`Error: ${message}`);
+    expect(formatError(new Error(message))).toBe(`Error: ${message}`);
   });
 });
 
-describe("errorText redaction in an error's cause", () => {
+describe("formatError redaction in an error's cause", () => {
   const notFound = (hostname: string) =>
     systemError(`getaddrinfo ENOTFOUND ${hostname}`, { syscall: "getaddrinfo", code: "ENOTFOUND", hostname });
 
@@ -191,11 +191,11 @@ describe("errorText redaction in an error's cause", () => {
     [withCode(new Error('relation "users" is missing'), "42P01"), "Error: relation *** (42P01)"],
     [withCode(new Error("refused"), "4/0AbCd-s3cret"), "Error: refused"],
   ])("formats the cause %s as %j", (cause, kept) => {
-    expect(errorText(because("failed", cause))).toBe(`Error: failed; caused by ${kept}`);
+    expect(formatError(because("failed", cause))).toBe(`Error: failed; caused by ${kept}`);
   });
 });
 
-describe("errorText redaction of random secret keys", () => {
+describe("formatError redaction of random secret keys", () => {
   const keys = fc
     .tuple(fc.nat(), fc.integer({ min: 12, max: 64 }), fc.constantFrom("base64", "base64url", "hex" as const))
     .map(([seed, bytes, encoding]) =>
@@ -205,7 +205,7 @@ describe("errorText redaction of random secret keys", () => {
 
   it("redacts the whole key if the message contains it in a known credential format", () => {
     const property = fc.property(keys, fc.constantFrom(...FORMS), (key, [before, secret, after]) => {
-      expect(errorText(before + secret.replaceAll("SECRET", key) + after)).toBe(`${before}***${after}`);
+      expect(formatError(before + secret.replaceAll("SECRET", key) + after)).toBe(`${before}***${after}`);
     });
     fc.assert(property, RUNS);
   });
@@ -213,7 +213,7 @@ describe("errorText redaction of random secret keys", () => {
   it("redacts the key in a cause, regardless of the surrounding text", () => {
     const around = fc.oneof(fc.constant(" "), fc.string());
     const property = fc.property(keys, around, around, (key, before, after) => {
-      const text = errorText(because("failed", new Error(before + key + after)));
+      const text = formatError(because("failed", new Error(before + key + after)));
       for (let i = 0; i + 6 <= key.length; i++) expect(text).not.toContain(key.slice(i, i + 6));
     });
     fc.assert(property, RUNS);

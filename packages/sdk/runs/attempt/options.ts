@@ -3,7 +3,7 @@ import { checkMs, checkSignal, checkWhole } from "../../core/validate.ts";
 import { taskLock } from "../commands/keys.ts";
 import type { Task } from "../commands/task-commands.ts";
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../validate.ts";
-import { splitBudget, ttlWithin } from "./budget.ts";
+import { splitBudget, ttlWithinBudget } from "./budget.ts";
 import type { Plan } from "./plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;
@@ -83,7 +83,7 @@ export function parsePlan(
       fingerprint: "",
     },
     lockName: taskLock(task),
-    ttlMs: ttlWithin(budget, lockAtMostForMs, options.ttlMs, DEFAULT_TTL_MS),
+    ttlMs: ttlWithinBudget(budget, lockAtMostForMs, options.ttlMs, DEFAULT_TTL_MS),
     budget,
     graceMs: checkMs("graceMs", graceMs, 0, DAY_MS),
     waitMs: checkMs("waitMs", waitMs, LIMITS.waitMs.min, LIMITS.waitMs.max),

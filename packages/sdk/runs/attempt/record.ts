@@ -3,7 +3,7 @@ import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss.ts";
 import { deferRelease } from "../../core/lease/held-lease.ts";
-import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
+import { POST_CALLBACK_WAIT_MS, retryTemporaryErrors } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { Plan } from "./plan.ts";
@@ -56,25 +56,30 @@ export async function recordEnd(
   finish: Finish,
   record: EndRecord,
 ): Promise<RecordedEnd> {
-  const recording = sendEnd(clock, actualLossSignal(lease).aborted ? 0 : ttlMs, finish, record);
-  const recorded = await raceTimeout(clock, FINISHED_WAIT_MS, recording, undefined);
+  const pendingRecord = sendEnd(clock, actualLossSignal(lease).aborted ? 0 : ttlMs, finish, record);
+  const recorded = await raceTimeout(clock, POST_CALLBACK_WAIT_MS, pendingRecord, undefined);
   if (recorded) return recorded;
-  background(recording);
-  deferRelease(lease, recording);
+  background(pendingRecord);
+  deferRelease(lease, pendingRecord);
   return NO_REPLY;
 }
 
 /** Never rejects. Its timers keep Node alive, because an unrecorded run would run again. */
-async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndRecord): Promise<RecordedEnd> {
+async function sendEnd(
+  clock: Clock,
+  retryForMs: number,
+  finish: Finish,
+  record: EndRecord,
+): Promise<RecordedEnd> {
   try {
     return {
-      state: await keepTrying(clock, forMs, (options) => finish(record, options)),
+      state: await retryTemporaryErrors(clock, retryForMs, (options) => finish(record, options)),
       wasTooLarge: false,
     };
   } catch (error) {
     if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large") return NO_REPLY;
     const { resultTypes: _, ...rest } = record;
-    const { state } = await sendEnd(clock, forMs, finish, { ...rest, result: null, remembered: false });
+    const { state } = await sendEnd(clock, retryForMs, finish, { ...rest, result: null, remembered: false });
     return { state, wasTooLarge: true };
   }
 }
@@ -91,7 +96,7 @@ export function withdraw(
     send(options).catch((error: unknown) => {
       if (!isQuotaExceeded(error)) throw error;
     });
-  background(keepTrying(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
+  background(retryTemporaryErrors(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
 }
 
 const FIRST_DELAY_MS = 1000;

@@ -7,7 +7,7 @@ const REDACTED = "***";
  * Each pattern matches a secret in a form that ordinary sentences don't use. The first group captures the text before
  * the secret. That text is kept, as is the text after the secret, which often explains the failure.
  */
-const SECRETS = [
+const SECRET_PATTERNS = [
   // URL credentials. A password may contain an unescaped slash. But a number between the colon and a slash is read as a
   // port, so `https://host:8080/@name` isn't redacted.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
@@ -29,22 +29,22 @@ const SECRETS = [
 
 const PLAIN_WORD = /^\(?(?:[A-Za-z][a-z]{0,15}(?:'[st])?|[A-Z]{2,5}|\d{1,5})\)?[.,:;!?]?$/;
 /** A password may consist of plain words, so everything after a label, quote, or equals sign is redacted. */
-const OPENS_VALUE =
+const SENSITIVE_VALUE_PREFIX =
   /pass(?:w|phrase)|pwd|secret|token|key|credential|authorization|bearer|cookie|params|["`=‘“]|'(?![st]$)/i;
 
 /** Redacts secrets in known formats from an error's own message. Other formats aren't detected. */
 export function redactSecrets(message: string): string {
-  return SECRETS.reduce((text, pattern) => text.replace(pattern, `$1${REDACTED}`), message);
+  return SECRET_PATTERNS.reduce((text, pattern) => text.replace(pattern, `$1${REDACTED}`), message);
 }
 
-/** Keeps only plain words, short numbers, and `known` words from a message the app didn't write. */
-export function keepPlainWords(message: string, known: readonly string[]): string {
+/** Keeps only plain words, short numbers, and `allowedWords` words from a message the app didn't write. */
+export function keepPlainWords(message: string, allowedWords: readonly string[]): string {
   const kept: string[] = [];
-  let isValue = false;
+  let isInSensitiveValue = false;
   for (const word of redactSecrets(message).match(/\S+/g) ?? []) {
-    if (known.includes(word) || (!isValue && PLAIN_WORD.test(word))) kept.push(word);
+    if (allowedWords.includes(word) || (!isInSensitiveValue && PLAIN_WORD.test(word))) kept.push(word);
     else if (kept.at(-1) !== REDACTED) kept.push(REDACTED);
-    isValue ||= OPENS_VALUE.test(word);
+    isInSensitiveValue ||= SENSITIVE_VALUE_PREFIX.test(word);
   }
   return kept.join(" ");
 }

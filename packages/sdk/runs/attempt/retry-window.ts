@@ -1,5 +1,5 @@
 import { type Clock, instant, msUntil } from "../../core/clock.ts";
-import { LAST_TRY_MS } from "../../core/store/retry-schedule.ts";
+import { LAST_TRY_RESERVE_MS } from "../../core/store/retry-schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 
@@ -7,12 +7,12 @@ import type { Plan } from "./plan.ts";
  * How long a job retries its start during an outage, even if it doesn't wait for other runs. Many schedulers deliver
  * only once, so giving up would lose the run.
  */
-export const JOB_START_MS = 10_000;
+export const JOB_START_RETRY_MS = 10_000;
 /**
  * A job with `attempts: 1` is the least likely to be redelivered, so its start request is retried for 30 seconds in
  * total.
  */
-const SINGLE_ATTEMPT_START_MS = 30_000 - LAST_TRY_MS;
+const SINGLE_ATTEMPT_RETRY_MS = 30_000 - LAST_TRY_RESERVE_MS;
 
 /**
  * Returns the retry options for a request that's no longer useful after `remainingMs`. The request is retried for up to
@@ -32,8 +32,8 @@ export function retryWindowFor({ ttlMs, budget }: Plan, remainingMs: number): Ru
 /** Starts a call's wait. The returned function supplies options for requests sent during that wait. */
 export function startRetryWindow(clock: Clock, plan: Plan): () => RunOptions {
   const { params, waits, waitMs } = plan;
-  const startMs = params.attempts === 1 ? SINGLE_ATTEMPT_START_MS : JOB_START_MS;
+  const startMs = params.attempts === 1 ? SINGLE_ATTEMPT_RETRY_MS : JOB_START_RETRY_MS;
   const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, startMs);
-  const end = { from: instant(clock), ms: "once" in params.task ? waitMs : jobWaitMs };
-  return () => retryWindowFor(plan, msUntil(clock, end));
+  const deadline = { from: instant(clock), ms: "once" in params.task ? waitMs : jobWaitMs };
+  return () => retryWindowFor(plan, msUntil(clock, deadline));
 }

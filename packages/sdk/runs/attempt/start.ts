@@ -10,7 +10,7 @@ import { retryWindowFor, startRetryWindow } from "./retry-window.ts";
 
 export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 
-export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
+export type BeganResult = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
 /**
  * Sends one call's `begin` requests. `isFinal` means the call gives up if this request is rejected, so the store
@@ -34,7 +34,7 @@ export interface StartRequests {
     round: number,
     isFinal: boolean,
     send?: TaskCommands["begin"],
-  ): Promise<Began | StartRejection>;
+  ): Promise<BeganResult | StartRejection>;
 }
 
 export function createStartRequests(context: TaskContext, plan: Plan): StartRequests {
@@ -42,14 +42,17 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
   const { params, waits, signal } = plan;
   const request = { ...params, host, id: randomToken(clock), held: false };
   const retryOptions = startRetryWindow(clock, plan);
-  const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
-  const describe = (isFinal: boolean) => ({ ...request, ends: endsIf(isFinal) });
+  const giveUpConditions = (isFinal: boolean) => ({
+    running: isFinal || !waits.running,
+    busy: isFinal || !waits.busy,
+  });
+  const describe = (isFinal: boolean) => ({ ...request, ends: giveUpConditions(isFinal) });
 
   async function sendWithoutLease(
-    more: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
+    overrides: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
   ): Promise<StartRejection> {
     const reply = await commands.begin(
-      { ...request, fence: 0, round: 1, ...more },
+      { ...request, fence: 0, round: 1, ...overrides },
       { ...retryOptions(), signal },
     );
     if (reply.state === "began") throw unknownStateError();
@@ -67,8 +70,9 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
         // wait out the interval in the queue and then run.
         lockAtLeastForMs: waits.busy ? params.lockAtLeastForMs : 0,
       }),
-    getBusyReason: (held, isFinal) => sendWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
-    async begin(lease, round, isFinal, send = (...sent) => commands.begin(...sent)) {
+    getBusyReason: (held, isFinal) =>
+      sendWithoutLease({ held, ends: giveUpConditions(isFinal), lockAtLeastForMs: 0 }),
+    async begin(lease, round, isFinal, send = (...args) => commands.begin(...args)) {
       const finish = finishCommand(context, plan, lease.fence, round);
       try {
         const options = { ...retryWindowFor(plan, lease.remainingMs()), signal: lease.signal };

@@ -1,28 +1,31 @@
 import type {
   AcquireArguments,
-  AcquiredWith,
+  AcquireReplyWithWork,
   ReleaseArguments,
-  ReleasedWith,
+  ReleaseReplyWithWork,
 } from "../../core/commands/piggyback.ts";
 import { malformedReplyError } from "../../core/commands/replies.ts";
 import type { Reply, RunOptions } from "../../core/index.ts";
 import { newerFormatError } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
-export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
+export type FinishedWithRelease = ReleaseReplyWithWork<FinishReply["state"]>;
 
 /**
  * Idempotent task commands that piggyback on acquiring and releasing the lock. `once` and jobs each have their own
  * request and reply types.
  */
-export interface CombinedCommands<Call, Start extends Call, Started, End> {
-  acquireAndBegin(request: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
-  finishAndRelease(request: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
+export interface CombinedCommands<Call, StartRequest extends Call, StartReply, EndRequest> {
+  acquireAndBegin(
+    request: StartRequest,
+    ...acquireArgs: AcquireArguments
+  ): Promise<AcquireReplyWithWork<StartReply>>;
+  finishAndRelease(request: EndRequest, ...releaseArgs: ReleaseArguments): Promise<FinishedWithRelease>;
   /** Cancels any attempt that a call started. Used when the call fails after sending its start request. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 
-export function decodeFinishWithRelease({ wasHeld, work }: ReleasedWith<Reply>): FinishedWithRelease {
+export function decodeFinishWithRelease({ wasHeld, work }: ReleaseReplyWithWork<Reply>): FinishedWithRelease {
   if (work === "recorded" || work === "stale") return { wasHeld, work };
   throw work === "newer" ? newerFormatError() : malformedReplyError();
 }

@@ -1,5 +1,5 @@
-import { decodeInteger, list, malformedReplyError, text } from "../../core/commands/replies.ts";
-import { writtenByNewerVersion } from "../../core/commands/script-caller.ts";
+import { decodeInteger, decodeList, decodeString, malformedReplyError } from "../../core/commands/replies.ts";
+import { newerVersionError } from "../../core/commands/script-caller.ts";
 import type { HoldfastError, Json, Reply } from "../../core/index.ts";
 import type {
   BeginReply,
@@ -14,8 +14,8 @@ import type {
 } from "./task-commands.ts";
 
 export function decodeBegin(reply: Reply): BeginReply {
-  const [state, at, a, b, c, d, e] = list(reply);
-  const now = integer(at);
+  const [state, serverTime, a, b, c, d, e] = decodeList(reply);
+  const now = integer(serverTime);
   switch (state) {
     case "began":
       return {
@@ -33,7 +33,7 @@ export function decodeBegin(reply: Reply): BeginReply {
         attempt: integer(a),
         endedAt: integer(b),
         result: maybeText(d),
-        ...(e && { resultTypes: text(e) }),
+        ...(e && { resultTypes: decodeString(e) }),
         remembered,
       };
     }
@@ -56,32 +56,32 @@ export function decodeBegin(reply: Reply): BeginReply {
 }
 
 export function isUnlisted(reply: Reply): boolean {
-  const [state, , , , unlisted] = list(reply);
+  const [state, , , , unlisted] = decodeList(reply);
   return state === "began" && unlisted === 1;
 }
 
 export function decodeFinish(reply: Reply): FinishReply {
-  const [state, now] = list(reply);
+  const [state, now] = decodeList(reply);
   if (state === "newer") throw newerFormatError();
   if (state !== "recorded" && state !== "stale") throw malformedReplyError();
   return { state, now: integer(now) };
 }
 
 export function decodeRemoveJob(reply: Reply): boolean {
-  const [state] = list(reply);
+  const [state] = decodeList(reply);
   if (state === "removed" || state === "unknown") return state === "removed";
   throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
 
 export function decodeReopen(reply: Reply): Reopened {
-  const [state] = list(reply);
+  const [state] = decodeList(reply);
   if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")
     return state;
   throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
 
 export function decodeForget(reply: Reply): boolean {
-  const [state] = list(reply);
+  const [state] = decodeList(reply);
   if (state === "forgotten" || state === "running" || state === "other") return state === "forgotten";
   throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
@@ -97,14 +97,14 @@ export interface FoundTask {
   readonly once: OnceDetails;
 }
 
-export function decodeLook(
+export function decodeTaskRecords(
   reply: Reply,
   count: number,
 ): { now: number; found: readonly (FoundTask | null)[] } {
-  const [at, ...rows] = list(reply);
-  const now = integer(at);
+  const [serverTime, ...rows] = decodeList(reply);
+  const now = integer(serverTime);
   if (rows.length !== count) throw malformedReplyError();
-  return { now, found: rows.map((row) => decodeTask(list(row), now)) };
+  return { now, found: rows.map((row) => decodeTask(decodeList(row), now)) };
 }
 
 function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
@@ -112,8 +112,8 @@ function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
   const [
     state,
     attempt,
-    started,
-    ended,
+    startedAt,
+    endedAt,
     deadline,
     rememberedFlag,
     errorText,
@@ -121,26 +121,28 @@ function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
     fence,
     round,
     lock,
-    ...more
+    ...extraFields
   ] = fields;
-  const [types, fingerprint, shared, expiry] = more;
-  const known = TASK_STATES.find((one) => one === state) ?? "unknown";
-  const isOverdue = known === "running" && now >= integer(deadline);
+  const [types, fingerprint, sharedAttempt, expiry] = extraFields;
+  const knownState = TASK_STATES.find((item) => item === state) ?? "unknown";
+  const isOverdue = knownState === "running" && now >= integer(deadline);
   return {
     runId: `${fence}.${round}`,
     fence: maybeInteger(fence) ?? 0,
     lock: lock === "task" ? lock : "job",
     once: {
       fence: maybeInteger(fence) ?? 0,
-      ...(types && { resultTypes: text(types) }),
-      ...(shared && { shared: { attempt: integer(shared), fingerprint: text(fingerprint) } }),
+      ...(types && { resultTypes: decodeString(types) }),
+      ...(sharedAttempt && {
+        shared: { attempt: integer(sharedAttempt), fingerprint: decodeString(fingerprint) },
+      }),
       ...(expiry && { keptUntil: integer(expiry) }),
     },
     record: {
-      state: isOverdue ? "abandoned" : known,
+      state: isOverdue ? "abandoned" : knownState,
       attempt: maybeInteger(attempt) ?? 0,
-      startedAt: maybeInteger(started),
-      endedAt: known === "running" ? null : maybeInteger(ended),
+      startedAt: maybeInteger(startedAt),
+      endedAt: knownState === "running" ? null : maybeInteger(endedAt),
       result: maybeText(result),
       remembered: rememberedFlag === "1",
       error: maybeText(errorText),
@@ -152,18 +154,27 @@ function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
 export type FoundJob = JobHistory & { readonly job: string; readonly unknown: boolean };
 
 export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob[] {
-  const [at, ...rows] = list(reply);
-  const now = integer(at);
+  const [serverTime, ...rows] = decodeList(reply);
+  const now = integer(serverTime);
   if (rows.length !== jobs.length) throw malformedReplyError();
   return jobs.map((job, i) => {
-    const [cron, zone, success, since, keptUntil, failure, errorText, missedAfter, until, ...pairs] = list(
-      rows[i],
-    );
+    const [
+      cron,
+      zone,
+      lastSucceededAt,
+      scheduledSince,
+      keptUntil,
+      lastFailedAt,
+      errorText,
+      missedAfter,
+      succeededUntil,
+      ...pairs
+    ] = decodeList(rows[i]);
     const unknown = cron === "newer" && zone === undefined;
     const isScheduled = !unknown && now < (maybeInteger(keptUntil) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
-    for (let at = 0; at + 1 < pairs.length; at += 2) {
-      const run = decodeRun(job, text(pairs[at]), text(pairs[at + 1]));
+    for (let offset = 0; offset + 1 < pairs.length; offset += 2) {
+      const run = decodeRun(job, decodeString(pairs[offset]), decodeString(pairs[offset + 1]));
       if (run) runs.push(run);
     }
     return {
@@ -172,11 +183,11 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
       unknown,
       schedule: isScheduled ? maybeText(cron) : null,
       timeZone: isScheduled ? maybeText(zone) : null,
-      scheduledSince: isScheduled ? maybeInteger(since) : null,
+      scheduledSince: isScheduled ? maybeInteger(scheduledSince) : null,
       missedAfterMs: (isScheduled && maybeInteger(missedAfter)) || null,
-      lastSucceededAt: maybeInteger(success),
-      succeededUntil: maybeInteger(until),
-      lastFailedAt: maybeInteger(failure),
+      lastSucceededAt: maybeInteger(lastSucceededAt),
+      succeededUntil: maybeInteger(succeededUntil),
+      lastFailedAt: maybeInteger(lastFailedAt),
       lastError: maybeText(errorText),
       runs,
     };
@@ -184,7 +195,7 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
 }
 
 const SKIP_REASONS: readonly SkipReason[] = ["succeeded", "running", "too-soon", "overlap", "exhausted"];
-const RUN =
+const RUN_LINE_PATTERN =
   /^(running|succeeded|failed|abandoned|skipped)(?::([a-z-]+))? (\d+) (\d+) (\d+) (\d+) (\d+|-) (.*)$/s;
 
 /** Client-provided run details, stored as JSON. */
@@ -197,20 +208,21 @@ export interface RunDetails {
 
 /** Returns `undefined` for a run that's invalid or in a newer format, so other runs can still be shown. */
 function decodeRun(job: string, id: string, line: string): RunRecord | undefined {
-  const [, state, why, attempt, fence, started, ended, scheduled, json] = RUN.exec(line) ?? [];
+  const [, state, why, attempt, fence, startedAt, endedAt, scheduledAt, json] =
+    RUN_LINE_PATTERN.exec(line) ?? [];
   const details = json === undefined ? undefined : decodeDetails(json);
   if (!state || !details) return undefined;
-  const reason = SKIP_REASONS.find((one) => one === why);
+  const reason = SKIP_REASONS.find((item) => item === why);
   return {
     id,
     job,
-    scheduledAt: scheduled === "-" ? null : integer(scheduled),
+    scheduledAt: scheduledAt === "-" ? null : integer(scheduledAt),
     state: state as RunRecord["state"],
     ...(reason && { why: reason }),
     attempt: integer(attempt),
     fence: integer(fence),
-    startedAt: integer(started),
-    endedAt: integer(ended) || null,
+    startedAt: integer(startedAt),
+    endedAt: integer(endedAt) || null,
     ...details,
   };
 }
@@ -230,7 +242,7 @@ function decodeDetails(json: string): RunDetails | undefined {
 }
 
 function maybeText(value: Reply | undefined): string | null {
-  return value === null || value === undefined || value === "" ? null : text(value);
+  return value === null || value === undefined || value === "" ? null : decodeString(value);
 }
 
 /** Decodes an integer, including the string form that hashes store. */
@@ -244,5 +256,5 @@ function maybeInteger(value: Reply | undefined): number | null {
 
 /** Records in a newer format are never modified. */
 export function newerFormatError(): HoldfastError {
-  return writtenByNewerVersion("this");
+  return newerVersionError("this");
 }

@@ -1,11 +1,11 @@
 import { isCommandStore } from "../../core/commands/command-store.ts";
-import { decodeInspect, list } from "../../core/commands/replies.ts";
+import { decodeInspect, decodeList } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
 import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
 import type { Json, RunOptions, Store } from "../../core/index.ts";
 import { chooseLockName, taskKeys } from "./keys.ts";
-import { decodeLook, type FoundTask } from "./replies.ts";
+import { decodeTaskRecords, type FoundTask } from "./replies.ts";
 import { lookScript } from "./scripts.generated.ts";
 import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";
@@ -25,7 +25,7 @@ export interface InspectsLocks {
 
 export type ReadTasks = (
   tasks: readonly Task[],
-  results: boolean,
+  includeResults: boolean,
   options: RunOptions,
   withExpiry?: boolean,
 ) => Promise<FoundTasks>;
@@ -63,7 +63,7 @@ export function createTaskReader(
     const jobLockFor = (task: Task) => chooseLockName(task, "job");
     const found = await inBatches(tasks, TASKS_PER_SCRIPT, jobLockFor, async (batch) => {
       const keys = batch.map((task) => taskKeys(namespace, task)[0] ?? "");
-      const reply = decodeLook(await sendScript(store, lookScript, keys, args, options), batch.length);
+      const reply = decodeTaskRecords(await sendScript(store, lookScript, keys, args, options), batch.length);
       now = reply.now;
       return reply.found;
     });
@@ -72,19 +72,19 @@ export function createTaskReader(
 
   return async function readTasks(
     tasks: readonly Task[],
-    results: boolean,
+    includeResults: boolean,
     options: RunOptions,
     withExpiry = false,
   ): Promise<FoundTasks> {
-    const args = [Number(results), Number(withExpiry)];
-    const first = await read(tasks, args, options);
-    const ended = await endedRuns(store, namespace, locks, tasks, first, options);
-    if (ended.length === 0) return first;
+    const args = [Number(includeResults), Number(withExpiry)];
+    const firstRead = await read(tasks, args, options);
+    const ended = await findEndedRuns(store, namespace, locks, tasks, firstRead, options);
+    if (ended.length === 0) return firstRead;
     // A run may have finished normally and released its lock since the first read. If so, its outcome is recorded by
     // now, so read again before reporting any run as abandoned.
     const { now, found } = await read(tasks, args, options);
     const hasEnded = (run: FoundTask, i: number) => {
-      const before = first.found[i];
+      const before = firstRead.found[i];
       return run.record.state === "running" && before && before.runId === run.runId && ended.includes(before);
     };
     return { now, found: found.map((run, i) => (run && hasEnded(run, i) ? asAbandoned(run) : run)) };
@@ -95,8 +95,10 @@ function asAbandoned(run: FoundTask): FoundTask {
   return { ...run, record: { ...run.record, state: "abandoned" } };
 }
 
-export function chunk<T>(all: readonly T[], size: number): readonly T[][] {
-  return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
+export function chunk<T>(items: readonly T[], size: number): readonly T[][] {
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, i) =>
+    items.slice(i * size, (i + 1) * size),
+  );
 }
 
 /** The database remembers a lock for at least this long after the lock was last held. */
@@ -120,9 +122,9 @@ export async function inspectLocks(
     return Promise.all(names.map((name) => commands.inspect(name, 1, options)));
   }
   const run = scriptCaller(store, namespace, undefined);
-  return perSlot(store, names, createSlotLookup(store, namespace), async (some) => {
-    const reply = await run(inspectScript, "inspect", some, [1], options);
-    return some.length === 1 ? [decodeInspect(reply)] : list(reply).map(decodeInspect);
+  return perSlot(store, names, createSlotLookup(store, namespace), async (batch) => {
+    const reply = await run(inspectScript, "inspect", batch, [1], options);
+    return batch.length === 1 ? [decodeInspect(reply)] : decodeList(reply).map(decodeInspect);
   });
 }
 
@@ -131,7 +133,7 @@ export async function inspectLocks(
  * run could appear active for `lockAtMostForMs`. Its lease expires much sooner, so checking the lock reveals that the
  * run has ended.
  */
-async function endedRuns(
+async function findEndedRuns(
   store: Store,
   namespace: string,
   locks: InspectsLocks | undefined,
@@ -154,8 +156,8 @@ async function endedRuns(
   const states = await inspectLocks(store, namespace, names, options).catch(() => []);
   const ended = running.filter(({ name, run }) => hasEnded(run, states[names.indexOf(name)]));
   if (!locks) return ended.map(({ run }) => run);
-  const checked = await Promise.all(
+  const confirmedEnded = await Promise.all(
     ended.map(async ({ name, run }) => hasEnded(run, await locks.inspect(name).catch(() => undefined))),
   );
-  return ended.flatMap(({ run }, i) => (checked[i] ? run : []));
+  return ended.flatMap(({ run }, i) => (confirmedEnded[i] ? run : []));
 }

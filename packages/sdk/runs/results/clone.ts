@@ -2,12 +2,12 @@
  * Keeps a request or response, and its clones, alive for as long as its body is. Some Node versions cancel the body
  * when the original or a clone is garbage-collected, even if a new response is still using that body.
  */
-const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
+const retainedObjects = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 
 /** Clones a request or response that other code will keep using. */
 export function cloneOf<T extends { clone(): T; readonly body: object | null }>(original: T): T {
   const clone = original.clone();
-  const all = [...(owners.get(original) ?? []), original, clone];
-  owners.set(original, all).set(original.body ?? original, all);
+  const retained = [...(retainedObjects.get(original) ?? []), original, clone];
+  retainedObjects.set(original, retained).set(original.body ?? original, retained);
   return clone;
 }

@@ -68,7 +68,7 @@ export class BufferedResponse {
   }
 }
 
-const VIEWS = [
+const BUFFER_VIEW_NAMES = [
   "Uint8Array",
   "Uint8ClampedArray",
   "Uint16Array",
@@ -87,9 +87,9 @@ const VIEWS = [
 export const FULL_CODECS: Codecs = /* @__PURE__ */ fullCodecs();
 
 function fullCodecs(): Codecs {
-  const views = VIEWS.map((name) => {
-    const view = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
-    return [`base64 ${name}`, inBase64(isOfClass(name), view)];
+  const views = BUFFER_VIEW_NAMES.map((name) => {
+    const toView = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
+    return [`base64 ${name}`, base64Codec(hasTypeTag(name), toView)];
   });
   return {
     Response: {
@@ -97,14 +97,14 @@ function fullCodecs(): Codecs {
       encode: ({ init, body }: BufferedResponse) => ({ ...init, body }),
       decode: ({ body, ...init }: ResponseInit & Pick<BufferedResponse, "body">) => new Response(body, init),
     } satisfies Codec,
-    "base64 ArrayBuffer": inBase64(isOfClass("ArrayBuffer"), (bytes) => bytes.buffer),
-    "base64 Buffer": inBase64(isBuffer, toBuffer),
+    "base64 ArrayBuffer": base64Codec(hasTypeTag("ArrayBuffer"), (bytes) => bytes.buffer),
+    "base64 Buffer": base64Codec(isBuffer, toBuffer),
     ...Object.fromEntries(views),
     ...LEGACY_CODECS,
   };
 }
 
-function inBase64(matches: Codec["matches"], restore: (bytes: Uint8Array) => unknown): Codec {
+function base64Codec(matches: Codec["matches"], restore: (bytes: Uint8Array) => unknown): Codec {
   return {
     matches,
     minLength: byteLength,
@@ -114,7 +114,7 @@ function inBase64(matches: Codec["matches"], restore: (bytes: Uint8Array) => unk
 }
 
 /** Matches by tag because sandboxes, such as test runners, have their own classes. */
-function isOfClass(name: string): Codec["matches"] {
+function hasTypeTag(name: string): Codec["matches"] {
   return (value) => (value as { [Symbol.toStringTag]?: string } | undefined)?.[Symbol.toStringTag] === name;
 }
 

@@ -19,12 +19,12 @@ export async function readUpTo(
   const chunks: Bytes[] = [];
   let length = 0;
   try {
-    for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      chunks.push(read.value);
-      length += read.value.length;
+    for (let result = await reader.read(); !result.done; result = await reader.read()) {
+      chunks.push(result.value);
+      length += result.value.length;
       if (length <= maxBytes) continue;
       reader.releaseLock();
-      return { longer: resumed(chunks, body) };
+      return { longer: prependChunks(chunks, body) };
     }
   } finally {
     stopListening?.();
@@ -33,18 +33,18 @@ export async function readUpTo(
   return { whole: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
 }
 
-function resumed(chunks: readonly Bytes[], body: Stream): Stream {
-  const read = chunks.values();
-  let rest: ReadableStreamDefaultReader<Bytes> | undefined;
+function prependChunks(chunks: readonly Bytes[], body: Stream): Stream {
+  const bufferedChunks = chunks.values();
+  let bodyReader: ReadableStreamDefaultReader<Bytes> | undefined;
   return new ReadableStream({
     async pull(controller) {
-      const next = read.next();
-      if (next.done) rest ??= body.getReader();
-      const { done, value } = (await rest?.read()) ?? next;
+      const next = bufferedChunks.next();
+      if (next.done) bodyReader ??= body.getReader();
+      const { done, value } = (await bodyReader?.read()) ?? next;
       if (done || value === undefined) controller.close();
       else controller.enqueue(value);
     },
-    cancel: (reason) => (rest ?? body).cancel(reason),
+    cancel: (reason) => (bodyReader ?? body).cancel(reason),
   });
 }
 
@@ -65,12 +65,12 @@ const COOKIE_HEADER = /(^|-)cookie2?$/;
 /** Cookies are excluded because they belong to the first caller. */
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
   // A response with a URL came from `fetch`, which already decompressed the body.
-  const notStored = url === "" ? TRANSFER_HEADERS : [...TRANSFER_HEADERS, "content-encoding"];
-  const all = [...headers];
-  const cookies = all.flatMap(([name, value]) =>
+  const excludedHeaders = url === "" ? TRANSFER_HEADERS : [...TRANSFER_HEADERS, "content-encoding"];
+  const entries = [...headers];
+  const cookies = entries.flatMap(([name, value]) =>
     COOKIE_HEADER.test(name) ? (/^[^;=]+=[^;]*/.exec(value) ?? []) : [],
   );
   const isCookie = (name: string, value: string) =>
     COOKIE_HEADER.test(name) || cookies.some((cookie) => value.startsWith(cookie));
-  return all.filter(([name, value]) => !notStored.includes(name) && !isCookie(name, value));
+  return entries.filter(([name, value]) => !excludedHeaders.includes(name) && !isCookie(name, value));
 }

@@ -5,7 +5,7 @@ import { encodeResult } from "./result.ts";
 it("encodeResult stops serializing as soon as the result exceeds the size limit", () => {
   let reads = 0;
   const rows = Array.from({ length: 10_000 }, () => ({ toJSON: () => ++reads }));
-  expect(encodeResult(rows, 100)).toMatchObject({ json: null, refusal: expect.stringContaining("100") });
+  expect(encodeResult(rows, 100)).toMatchObject({ json: null, dropReason: expect.stringContaining("100") });
   expect(reads).toBeLessThan(200);
 });
 
@@ -23,7 +23,7 @@ it.each<[string, (read: () => void) => unknown]>([
 ])("encodeResult stops early at the size limit if the result consists of %s", (_, createRow) => {
   let reads = 0;
   const rows = Array(10_000).fill(createRow(() => void reads++));
-  expect(encodeResult(rows, 50_000).refusal).toBeDefined();
+  expect(encodeResult(rows, 50_000).dropReason).toBeDefined();
   expect(reads).toBeLessThan(100);
 });
 
@@ -31,6 +31,6 @@ it.each([LEGACY_CODECS, FULL_CODECS])(
   "encodeResult reports that a 200 MB byte array exceeds the size limit",
   (notation) => {
     const bytes = new Uint8Array(200_000_000);
-    expect(encodeResult({ bytes }, 1_000_000, notation).refusal).toContain("exceeds 1000000");
+    expect(encodeResult({ bytes }, 1_000_000, notation).dropReason).toContain("exceeds 1000000");
   },
 );

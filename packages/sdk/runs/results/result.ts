@@ -9,7 +9,7 @@ export interface StoredResult {
   readonly json: string | null;
   /** The type list as JSON, unless it's empty. */
   readonly types?: string | undefined;
-  readonly refusal?: string | undefined;
+  readonly dropReason?: string | undefined;
 }
 
 type Path = readonly (string | number)[];
@@ -18,10 +18,10 @@ type Path = readonly (string | number)[];
 export function encodeResult(result: unknown, maxLength: number, codecsByType = LEGACY_CODECS): StoredResult {
   if (result === undefined) return { json: null };
   const codecs = Object.entries(codecsByType);
-  const walk: Walk = {
+  const state: EncoderState = {
     codecs,
     path: [],
-    typed: [],
+    typeEntries: [],
     parents: new Set(),
     length: 0,
     typesLength: 1,
@@ -29,18 +29,21 @@ export function encodeResult(result: unknown, maxLength: number, codecsByType = 
   };
   let json: string | undefined;
   try {
-    json = JSON.stringify(toJsonValue(result, walk));
+    json = JSON.stringify(toJsonValue(result, state));
   } catch (error) {
     return unstorableResult(error);
   }
-  if (json === undefined) return { json: null, refusal: "it is not serializable" };
+  if (json === undefined) return { json: null, dropReason: "it is not serializable" };
   if (json.length > maxLength)
-    return { json: null, refusal: `its JSON has ${json.length} characters, but the limit is ${maxLength}` };
-  return { json, types: walk.typed.length > 0 ? `[${walk.typed.join()}]` : undefined };
+    return {
+      json: null,
+      dropReason: `its JSON has ${json.length} characters, but the limit is ${maxLength}`,
+    };
+  return { json, types: state.typeEntries.length > 0 ? `[${state.typeEntries.join()}]` : undefined };
 }
 
 export function unstorableResult(error: unknown): StoredResult {
-  return { json: null, refusal: error instanceof Error ? error.message : "it cannot be read" };
+  return { json: null, dropReason: error instanceof Error ? error.message : "it cannot be read" };
 }
 
 const MAX_TYPES_LENGTH = 1_000_000;
@@ -49,11 +52,11 @@ const MAX_TYPES_LENGTH = 1_000_000;
  * Traversal stops at the size limits because walking all of a large result would block the thread and delay lease
  * renewal.
  */
-interface Walk {
+interface EncoderState {
   readonly codecs: readonly [string, Codecs[string]][];
   readonly path: Path[number][];
   /** Paths and their types as JSON, innermost first, which is the order they're restored in. */
-  readonly typed: string[];
+  readonly typeEntries: string[];
   readonly parents: Set<unknown>;
   readonly maxLength: number;
   /** A lower bound on the JSON length so far. */
@@ -61,65 +64,65 @@ interface Walk {
   typesLength: number;
 }
 
-function toJsonValue(value: unknown, walk: Walk): unknown {
+function toJsonValue(value: unknown, state: EncoderState): unknown {
   if (isPlainValue(value)) {
-    count(walk, typeof value === "string" ? value.length + 1 : 1);
+    addLength(state, typeof value === "string" ? value.length + 1 : 1);
     return value;
   }
-  if (walk.parents.has(value)) throw new Error("it has a circular reference");
-  walk.parents.add(value);
-  const encoded = encodeByType(value, walk);
-  walk.parents.delete(value);
+  if (state.parents.has(value)) throw new Error("it has a circular reference");
+  state.parents.add(value);
+  const encoded = encodeByType(value, state);
+  state.parents.delete(value);
   return encoded;
 }
 
-function encodeByType(value: unknown, walk: Walk): unknown {
-  const [type, codec] = walk.codecs.find(([, { matches }]) => matches(value)) ?? [];
+function encodeByType(value: unknown, state: EncoderState): unknown {
+  const [type, codec] = state.codecs.find(([, { matches }]) => matches(value)) ?? [];
   if (type !== undefined && codec) {
-    checkLength(walk, codec.minLength?.(value as never) ?? 0);
-    const encoded = value === undefined ? undefined : toJsonValue(codec.encode(value as never), walk);
-    recordType(walk, type);
+    checkLength(state, codec.minLength?.(value as never) ?? 0);
+    const encoded = value === undefined ? undefined : toJsonValue(codec.encode(value as never), state);
+    recordType(state, type);
     return encoded;
   }
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) {
-    count(walk, 2);
-    return Array.from(value, (part, i) => encodePart(i, part, walk));
+    addLength(state, 2);
+    return Array.from(value, (child, i) => encodeChild(i, child, state));
   }
   const { toJSON } = value as { toJSON?: unknown };
   const data: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
-  if (data !== value) return toJsonValue(data, walk);
+  if (data !== value) return toJsonValue(data, state);
   if (isOpaque(value)) throw new Error(`it contains a ${className(value)}`);
-  count(walk, 2);
+  addLength(state, 2);
   return Object.fromEntries(
-    Object.keys(value).map((key) => [key, encodePart(key, Reflect.get(value, key), walk)]),
+    Object.keys(value).map((key) => [key, encodeChild(key, Reflect.get(value, key), state)]),
   );
 }
 
-function encodePart(key: string | number, part: unknown, walk: Walk): unknown {
-  walk.path.push(key);
-  const encoded = toJsonValue(part, walk);
-  walk.path.pop();
+function encodeChild(key: string | number, child: unknown, state: EncoderState): unknown {
+  state.path.push(key);
+  const encoded = toJsonValue(child, state);
+  state.path.pop();
   // JSON omits fields without a value, so their keys don't count toward the length.
   const hasValue = !["undefined", "function", "symbol"].includes(typeof encoded);
-  if (typeof key === "string" && hasValue) count(walk, key.length + '"":'.length);
+  if (typeof key === "string" && hasValue) addLength(state, key.length + '"":'.length);
   return encoded;
 }
 
-function count(walk: Walk, characters: number): void {
-  checkLength(walk, characters);
-  walk.length += characters;
+function addLength(state: EncoderState, characters: number): void {
+  checkLength(state, characters);
+  state.length += characters;
 }
 
-function checkLength({ length, maxLength }: Walk, characters: number): void {
+function checkLength({ length, maxLength }: EncoderState, characters: number): void {
   if (length + characters > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
 }
 
-function recordType(walk: Walk, type: string): void {
-  const entry = JSON.stringify([walk.path, type]);
-  walk.typed.push(entry);
-  walk.typesLength += entry.length + 1;
-  if (walk.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many non-JSON values");
+function recordType(state: EncoderState, type: string): void {
+  const entry = JSON.stringify([state.path, type]);
+  state.typeEntries.push(entry);
+  state.typesLength += entry.length + 1;
+  if (state.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many non-JSON values");
 }
 
 function isPlainValue(value: unknown): boolean {
@@ -145,7 +148,7 @@ export function decodeResult(json: string | null, types?: string): unknown {
   try {
     const root = { value: JSON.parse(json) as unknown };
     for (const [path, type] of JSON.parse(types ?? "[]") as [Path, string][])
-      restore(root, ["value", ...path], type);
+      restoreTypedValue(root, ["value", ...path], type);
     return root.value;
   } catch {
     throw new HoldfastError("unavailable", "the stored result is not JSON.");
@@ -153,12 +156,13 @@ export function decodeResult(json: string | null, types?: string): unknown {
 }
 
 /** Follows only own properties, so keys like `__proto__` are treated as data. */
-function restore(root: object, path: Path, type: string): void {
-  const own = (parent: object, key: string | number) => Object.getOwnPropertyDescriptor(parent, key)?.value;
-  const parent: object = path.slice(0, -1).reduce(own, root);
+function restoreTypedValue(root: object, path: Path, type: string): void {
+  const getOwn = (parent: object, key: string | number) =>
+    Object.getOwnPropertyDescriptor(parent, key)?.value;
+  const parent: object = path.slice(0, -1).reduce(getOwn, root);
   const key = path.at(-1) ?? "";
   // Leave types from newer versions as plain JSON.
   if (!Object.hasOwn(FULL_CODECS, type)) return;
-  const value = FULL_CODECS[type]?.decode(own(parent, key) as never);
+  const value = FULL_CODECS[type]?.decode(getOwn(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });
 }

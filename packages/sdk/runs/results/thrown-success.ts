@@ -60,8 +60,8 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   const { status, headers } = thrown;
   const location = headers.get("location");
   if (isRedirect(status) && location !== null) {
-    const navigation = [...headers].filter(([name]) => NAVIGATION_HEADERS.includes(name));
-    return { form: "response", status, location, headers: Object.fromEntries(navigation) };
+    const navigationHeaders = [...headers].filter(([name]) => NAVIGATION_HEADERS.includes(name));
+    return { form: "response", status, location, headers: Object.fromEntries(navigationHeaders) };
   }
   return status === NOT_FOUND ? { form: "response", status } : undefined;
 }
@@ -76,8 +76,9 @@ function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): St
   const fields = Object.keys(thrown).sort().join();
   if (fields === "location,status" && isRedirect(status) && typeof location === "string")
     return { form: "sveltekit", status, location };
-  const isOfClass = Object.getPrototypeOf(thrown) !== Object.prototype;
-  if (fields === "body,status" && status === NOT_FOUND && isOfClass) return { form: "sveltekit", status };
+  const isClassInstance = Object.getPrototypeOf(thrown) !== Object.prototype;
+  if (fields === "body,status" && status === NOT_FOUND && isClassInstance)
+    return { form: "sveltekit", status };
   return undefined;
 }
 
@@ -85,7 +86,7 @@ function isRedirect(status: unknown): status is number {
   return typeof status === "number" && status >= 300 && status <= 308;
 }
 
-export function toThrownAnswer({ status, location }: StoredThrow): ThrownAnswer {
+export function toThrownResponse({ status, location }: StoredThrow): ThrownAnswer {
   return { status, ...(location !== undefined && { location }) };
 }
 

@@ -4,21 +4,27 @@ import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { withRetries } from "../../core/store/retry.ts";
 import { DEFAULT_POLICY } from "../../core/store/retry-options.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
-import { type ListenEvents, subscribeBy } from "../../core/store/subscribe.ts";
+import { createSubscribe, type ListenEvents } from "../../core/store/subscribe.ts";
 import { withTimeLimit } from "../../core/store/time-limit.ts";
-import { commandStore } from "../memory/client/command-store.ts";
-import type { Call } from "../memory/commands.ts";
-import { checkBinding, explain, isQuotaFailure, readFailure, wrongAnswer } from "./failures.ts";
+import { createCommandStore } from "../memory/client/command-store.ts";
+import type { CommandCall } from "../memory/commands.ts";
+import {
+  checkBinding,
+  explainFailure,
+  isQuotaFailure,
+  toRetryableFailure,
+  unexpectedResponseError,
+} from "./failures.ts";
 import { encode } from "./json.ts";
-import { checkLoad, noteAnswer, noteOverload } from "./overload.ts";
+import { checkNotOverloaded, clearOverload, recordOverload } from "./overload.ts";
 import type { HoldfastBinding, Stub } from "./platform.ts";
 import {
-  decodeAnswer,
+  decodeResponse,
   OBJECT_URL,
   PROTOCOL_VERSION,
   versionHeaders,
+  versionMismatchError,
   versionOf,
-  versionsDiffer,
 } from "./protocol.ts";
 
 /** Per-request timeout, matching the other stores. */
@@ -63,8 +69,8 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
   if (isStore(binding)) return binding;
   if (binding !== undefined) checkBinding(binding);
   return {
-    ...commandStore("durableObjectStore()", (call, options) => send(binding, call, options)),
-    subscribe: subscribeBy(systemClock, TIMEOUT_MS, (...request) => listen(binding, ...request)),
+    ...createCommandStore("durableObjectStore()", (call, options) => send(binding, call, options)),
+    subscribe: createSubscribe(systemClock, TIMEOUT_MS, (...request) => listen(binding, ...request)),
     reportsRetries: true,
   };
 }
@@ -74,7 +80,7 @@ function isStore(binding: HoldfastBinding | Store): binding is Store {
   return Object.hasOwn(Object(binding), "lockCommands");
 }
 
-async function send(binding: HoldfastBinding, call: Call, options: RunOptions): Promise<unknown> {
+async function send(binding: HoldfastBinding, call: CommandCall, options: RunOptions): Promise<unknown> {
   checkBinding(binding);
   const request = { method: "POST", headers: versionHeaders(), body: encode(call) };
   const { status, version, text } = await withRetries(
@@ -84,7 +90,7 @@ async function send(binding: HoldfastBinding, call: Call, options: RunOptions): 
     options,
     async (limitMs) => {
       options.signal?.throwIfAborted();
-      checkLoad(binding, call);
+      checkNotOverloaded(binding, call);
       options.onSend?.();
       return withTimeLimit(systemClock, limitMs, options, async (signal) => {
         try {
@@ -92,21 +98,21 @@ async function send(binding: HoldfastBinding, call: Call, options: RunOptions): 
             ...request,
             signal: signal(),
           });
-          noteAnswer(binding, call.namespace);
+          clearOverload(binding, call.namespace);
           return {
             answer: { status: response.status, version: versionOf(response), text: await response.text() },
           };
         } catch (error) {
           if (Object(error).overloaded && !isQuotaFailure(error))
-            noteOverload(binding, call.namespace, explain(error, request.body));
-          return readFailure(error, request.body);
+            recordOverload(binding, call.namespace, explainFailure(error, request.body));
+          return toRetryableFailure(error, request.body);
         }
       });
     },
   );
-  if (version === 0) throw wrongAnswer(status, text, request.body);
-  if (version > PROTOCOL_VERSION) throw versionsDiffer("the Durable Object", "this Worker");
-  return decodeAnswer(text);
+  if (version === 0) throw unexpectedResponseError(status, text, request.body);
+  if (version > PROTOCOL_VERSION) throw versionMismatchError("the Durable Object", "this Worker");
+  return decodeResponse(text);
 }
 
 async function listen(
@@ -128,11 +134,11 @@ async function listen(
   socket.accept();
   try {
     if (signal.aborted || versionOf(response) !== PROTOCOL_VERSION) return;
-    await new Promise((end) => {
+    await new Promise((resolve) => {
       socket.addEventListener("message", ({ data }) => heard(String(data)));
-      socket.addEventListener("close", end);
-      socket.addEventListener("error", end);
-      onAbort(signal, () => end(undefined));
+      socket.addEventListener("close", resolve);
+      socket.addEventListener("error", resolve);
+      onAbort(signal, () => resolve(undefined));
       ready();
     });
   } finally {

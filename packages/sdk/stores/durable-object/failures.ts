@@ -5,14 +5,14 @@ import type { TryFailure } from "../../core/store/retry.ts";
 import { overloadError } from "./overload.ts";
 import type { HoldfastBinding, Storage } from "./platform.ts";
 
-const HOW_TO_BIND =
+const BINDING_INSTRUCTIONS =
   'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker. In wrangler.jsonc, add: ' +
   '"durable_objects": { "bindings": [{ "name": "HOLDFAST", "class_name": "HoldfastObject" }] }, ' +
   '"exports": { "HoldfastObject": { "type": "durable-object", "storage": "sqlite" } }. If the file has migrations, ' +
   'add { "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] } there instead of adding exports.';
 
 /** The runtime reports only "internal error" for both a missing class and a transient fault. */
-const MAYBE_NOT_EXPORTED =
+const MISSING_EXPORT_HINT =
   ". If every call fails like this, the Worker's main module probably does not export the HoldfastObject class. " +
   "If a framework generates that module, export the class from a second Worker and set the binding's script_name to that Worker";
 
@@ -21,36 +21,36 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   // Checking `idFromName` isn't enough, because stubs and service bindings appear to have every method. They also have
   // `fetch`, which a Durable Object binding doesn't.
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
-  const given = binding === undefined ? "undefined" : "something else";
+  const received = binding === undefined ? "undefined" : "something else";
   throw invalid(
-    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${given}. ` +
+    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${received}. ` +
       'A "store" function gets env as its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, ' +
-      `use c.env. If you're using the right env, the binding may be missing. ${HOW_TO_BIND} ` +
+      `use c.env. If you're using the right env, the binding may be missing. ${BINDING_INSTRUCTIONS} ` +
       "In Node tests, replace the binding in env with a memoryStore().",
   );
 }
 
 /** A development server sends 503 if it can't find the Worker. */
-export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
-  if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
-  const answered = withExplanation(
+export function unexpectedResponseError(status: number, text: string, body: string): HoldfastError {
+  if (status !== 503) return wrongClassError(`it returned HTTP ${status}`);
+  const message = withExplanation(
     "durableObjectStore's binding returned 503",
     safeErrorMessage(text, [body]),
   );
   return invalid(
-    `${answered}. If the binding sets script_name, that Worker probably isn't running. Start it with wrangler dev.`,
+    `${message}. If the binding sets script_name, that Worker probably isn't running. Start it with wrangler dev.`,
   );
 }
 
 /** @throws HoldfastError `invalid-argument` in a runtime that predates SQLite storage. */
 export function checkStorage(storage: Storage): void {
   if (storage.sql) return;
-  throw wrongClass("the object has no storage.sql; if the class already uses SQLite, upgrade wrangler");
+  throw wrongClassError("the object has no storage.sql; if the class already uses SQLite, upgrade wrangler");
 }
 
-function wrongClass(explanation: string, options?: ErrorOptions): HoldfastError {
+function wrongClassError(explanation: string, options?: ErrorOptions): HoldfastError {
   const problem = `durableObjectStore's binding must point to the HoldfastObject class, with SQLite storage (${explanation}).`;
-  return new HoldfastError("invalid-argument", `${problem} ${HOW_TO_BIND}`, options);
+  return new HoldfastError("invalid-argument", `${problem} ${BINDING_INSTRUCTIONS}`, options);
 }
 
 /** Properties the runtime adds to errors from Durable Object calls. */
@@ -61,12 +61,12 @@ interface ObjectError extends Error {
 }
 
 /** The free plan has daily quotas for requests, rows, and active time. */
-const FREE_TIER = /Exceeded allowed .* free tier/i;
-const SPENDING_CAP = /Exceeded the account's spending cap/i;
+const FREE_TIER_ERROR = /Exceeded allowed .* free tier/i;
+const SPENDING_CAP_ERROR = /Exceeded the account's spending cap/i;
 
 export function isQuotaFailure(error: unknown): boolean {
   const message = String(Object(error).message ?? error);
-  return FREE_TIER.test(message) || SPENDING_CAP.test(message);
+  return FREE_TIER_ERROR.test(message) || SPENDING_CAP_ERROR.test(message);
 }
 
 /**
@@ -74,7 +74,7 @@ export function isQuotaFailure(error: unknown): boolean {
  * that Cloudflare support needs. If the binding points to the wrong class, the error may echo the request, so an error
  * that contains a secret is sanitized.
  */
-export function explain(error: unknown, body: string): string {
+export function explainFailure(error: unknown, body: string): string {
   const message = String(Object(error).message ?? error);
   return containsSecret(error, { token: "", body })
     ? safeErrorMessage(message, [body])
@@ -87,14 +87,14 @@ export function explain(error: unknown, body: string): string {
  * @param body - The request body, whose secrets must stay out of the error.
  * @throws HoldfastError for any other failure.
  */
-export function readFailure(error: unknown, body: string): TryFailure {
+export function toRetryableFailure(error: unknown, body: string): TryFailure {
   const { message = String(error), retryable, overloaded, durableObjectReset } = Object(error) as ObjectError;
-  const explanation = explain(error, body);
+  const explanation = explainFailure(error, body);
   const text = `the Durable Object failed: ${explanation}`;
   const cause = containsSecret(error, { token: "", body }) ? undefined : error;
   // Check this before the error's flags: a retry would fail even if the runtime also reset the object.
   if (isQuotaFailure(error)) {
-    const advice = SPENDING_CAP.test(message)
+    const advice = SPENDING_CAP_ERROR.test(message)
       ? "Raise the cap"
       : "Change your plan, or wait for the daily reset at 00:00 UTC";
     throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
@@ -102,12 +102,12 @@ export function readFailure(error: unknown, body: string): TryFailure {
   if (overloaded) throw overloadError(explanation, { cause });
   // These errors are only identifiable by message.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
-    throw wrongClass(explanation, { cause });
+    throw wrongClassError(explanation, { cause });
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
   // Commands are idempotent, so errors we'd retry on Redis are retried even without a `retryable` flag.
   if (/^internal error/.test(message))
-    return { retry: "network", text: text + MAYBE_NOT_EXPORTED, cause, isOutage: false };
+    return { retry: "network", text: text + MISSING_EXPORT_HINT, cause, isOutage: false };
   if (retryable || durableObjectReset || isNetworkError(Object(error)))
     return { retry: "network", text, cause };
   throw new HoldfastError("unavailable", `${text}.`, { cause });

@@ -1,12 +1,18 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
-import { type Call, COMMANDS, execute } from "../memory/commands.ts";
+import { COMMANDS, type CommandCall, execute } from "../memory/commands.ts";
 import { checkStorage, isQuotaFailure } from "./failures.ts";
 import { decode } from "./json.ts";
 import type { ObjectState, Socket } from "./platform.ts";
-import { type Answer, encodeAnswer, PROTOCOL_VERSION, versionOf, versionsDiffer } from "./protocol.ts";
+import {
+  type Answer,
+  encodeResponse,
+  PROTOCOL_VERSION,
+  versionMismatchError,
+  versionOf,
+} from "./protocol.ts";
 import { acceptSubscriber, commandChannels } from "./sockets.ts";
 import { StoredDatabase } from "./storage/stored-database.ts";
-import { ensureSweep, sweep } from "./storage/sweep.ts";
+import { ensureSweepScheduled, sweep } from "./storage/sweep.ts";
 
 /**
  * The Durable Object behind {@link durableObjectStore}. Export it from your Worker's main module, and declare it in the
@@ -49,14 +55,14 @@ export class HoldfastObject {
   async fetch(request: Request): Promise<Response> {
     try {
       const body = await request.text();
-      checkCaller(request);
+      checkCallerVersion(request);
       const channel = new URL(request.url).searchParams.get("channel");
       if (channel !== null) return acceptSubscriber(this.#state, channel);
-      return encodeAnswer(await this.#run(decode(body) as Call));
+      return encodeResponse(await this.#run(decode(body) as CommandCall));
     } catch (error) {
       // Rethrow anything but a HoldfastError. The runtime logs it and tells the caller whether to retry.
       if (!(error instanceof HoldfastError)) throw error;
-      return encodeAnswer(describe(error));
+      return encodeResponse(toErrorResult(error));
     }
   }
 
@@ -71,40 +77,41 @@ export class HoldfastObject {
   }
 
   /** Nothing is awaited between the first read and the last message, so commands can't interleave. */
-  async #run(call: Call): Promise<Answer> {
-    if (!Object.hasOwn(COMMANDS, call.command)) throw versionsDiffer("the Worker", "its Durable Object");
+  async #run(call: CommandCall): Promise<Answer> {
+    if (!Object.hasOwn(COMMANDS, call.command))
+      throw versionMismatchError("the Worker", "its Durable Object");
     const { storage } = this.#state;
     checkStorage(storage);
     const now = Date.now();
     const channels = commandChannels(this.#state);
     const database = new StoredDatabase(storage, channels);
-    let answer: Answer;
+    let result: Answer;
     try {
-      answer = { reply: execute(database, now, call) };
+      result = { reply: execute(database, now, call) };
     } catch (error) {
       // A command can grant the lock to waiters before it throws `kind-mismatch`, so its changes must still be saved.
       // Any other error discards the changes.
       if (!hasCode(error, "kind-mismatch")) throw error;
-      answer = describe(error);
+      result = toErrorResult(error);
     }
     const hasWritten = database.save();
     // The runtime holds back messages and the response until the writes are durable.
     channels.flush();
-    if (!hasWritten) return answer;
+    if (!hasWritten) return result;
     // Ignore quota errors, because the command is already stored. A later write sets the alarm.
-    await ensureSweep(storage, now).catch((error) => {
+    await ensureSweepScheduled(storage, now).catch((error) => {
       if (!isQuotaFailure(error)) throw error;
     });
-    return answer;
+    return result;
   }
 }
 
-function checkCaller(request: Request): void {
+function checkCallerVersion(request: Request): void {
   const version = versionOf(request);
   if (version === 0) throw invalid("HoldfastObject only accepts requests from durableObjectStore(binding).");
-  if (version > PROTOCOL_VERSION) throw versionsDiffer("the Worker", "its Durable Object");
+  if (version > PROTOCOL_VERSION) throw versionMismatchError("the Worker", "its Durable Object");
 }
 
-function describe({ code, message }: HoldfastError): Answer {
+function toErrorResult({ code, message }: HoldfastError): Answer {
   return { error: { code, message } };
 }

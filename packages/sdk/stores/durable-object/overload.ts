@@ -1,19 +1,19 @@
 import { systemClock } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
-import type { Call } from "../memory/commands.ts";
+import type { CommandCall } from "../memory/commands.ts";
 import type { HoldfastBinding } from "./platform.ts";
 
 // Failed calls trigger more calls: waiters poll again, and cancellations are retried until the store responds. That
 // would keep an object overloaded, so after an overload error, we briefly reject most calls without sending them. The
 // pause ends early if the object responds to any call.
 
-const REST_MS = 1000;
+const COOLDOWN_MS = 1000;
 
 /**
  * Commands that are sent even during an overload. Without them, leases would be lost or stay held, or finished work
  * would run again.
  */
-const HOLDERS_COMMANDS: readonly Call["command"][] = [
+const ESSENTIAL_COMMANDS: readonly CommandCall["command"][] = [
   "extend",
   "release",
   "write-and-release",
@@ -30,21 +30,21 @@ interface Overload {
 /** When each namespace's object was overloaded. Keyed by binding because a Worker may create a store per request. */
 const overloads = new WeakMap<HoldfastBinding, Map<string, Overload>>();
 
-export function noteOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
+export function recordOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
   const overload: Overload = { at: systemClock.now(), explanation };
   overloads.set(binding, (overloads.get(binding) ?? new Map()).set(namespace, overload));
 }
 
-export function noteAnswer(binding: HoldfastBinding, namespace: string): void {
+export function clearOverload(binding: HoldfastBinding, namespace: string): void {
   overloads.get(binding)?.delete(namespace);
 }
 
 /** @throws HoldfastError `unavailable` if the call must not be sent now. */
-export function checkLoad(binding: HoldfastBinding, { namespace, command }: Call): void {
+export function checkNotOverloaded(binding: HoldfastBinding, { namespace, command }: CommandCall): void {
   const overload = overloads.get(binding)?.get(namespace);
-  if (overload === undefined || HOLDERS_COMMANDS.includes(command)) return;
+  if (overload === undefined || ESSENTIAL_COMMANDS.includes(command)) return;
   // A Worker's clock can move backward.
-  if (Math.abs(systemClock.now() - overload.at) < REST_MS) throw overloadError(overload.explanation);
+  if (Math.abs(systemClock.now() - overload.at) < COOLDOWN_MS) throw overloadError(overload.explanation);
 }
 
 /** The message doesn't claim that nothing happened, because an earlier try may have taken effect. */

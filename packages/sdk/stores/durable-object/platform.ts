@@ -22,7 +22,7 @@ export interface Socket {
 
 export interface Storage {
   readonly sql: { exec<Row>(query: string, ...values: (string | number | null)[]): { toArray(): Row[] } };
-  transactionSync<T>(work: () => T): T;
+  transactionSync<T>(fn: () => T): T;
   sync(): Promise<void>;
   getAlarm(): Promise<number | null>;
   setAlarm(time: number): Promise<void>;

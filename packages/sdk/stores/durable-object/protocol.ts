@@ -27,21 +27,21 @@ export function versionOf({ headers }: Request | Response): number {
   return Number(headers.get(VERSION_HEADER)) || 0;
 }
 
-export function encodeAnswer(answer: Answer): Response {
-  return new Response(encode(answer), { headers: versionHeaders() });
+export function encodeResponse(result: Answer): Response {
+  return new Response(encode(result), { headers: versionHeaders() });
 }
 
 /** @throws HoldfastError if the object responded with an error. */
-export function decodeAnswer(text: string): unknown {
-  const answer = decode(text) as Answer;
-  if ("error" in answer) throw new HoldfastError(answer.error.code, answer.error.message);
-  return answer.reply;
+export function decodeResponse(text: string): unknown {
+  const result = decode(text) as Answer;
+  if ("error" in result) throw new HoldfastError(result.error.code, result.error.message);
+  return result.reply;
 }
 
-export function versionsDiffer(newer: string, older: string): HoldfastError {
+export function versionMismatchError(newerSide: string, olderSide: string): HoldfastError {
   return new HoldfastError(
     "refused",
-    `${newer} runs a newer version of Holdfast, which ${older} does not understand. This resolves once deployment ` +
+    `${newerSide} runs a newer version of Holdfast, which ${olderSide} does not understand. This resolves once deployment ` +
       "finishes. If the HoldfastObject class belongs to another Worker, deploy both with the same version.",
   );
 }

@@ -10,9 +10,13 @@ const OPEN = 1;
 
 export function acceptSubscriber(state: ObjectState, channel: string): Response {
   const { WebSocketPair } = globalThis as unknown as { WebSocketPair: new () => { 0: Socket; 1: Socket } };
-  const { 0: theirs, 1: ours } = new WebSocketPair();
-  state.acceptWebSocket(ours, [digest(channel)]);
-  return new Response(null, { status: 101, headers: versionHeaders(), webSocket: theirs } as ResponseInit);
+  const { 0: clientSocket, 1: serverSocket } = new WebSocketPair();
+  state.acceptWebSocket(serverSocket, [digest(channel)]);
+  return new Response(null, {
+    status: 101,
+    headers: versionHeaders(),
+    webSocket: clientSocket,
+  } as ResponseInit);
 }
 
 /** Buffers one command's messages until `flush`, so that no message announces a change that doesn't get saved. */

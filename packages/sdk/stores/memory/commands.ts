@@ -3,24 +3,24 @@ import type { Claim, Target } from "../../core/commands/target.ts";
 import { buildKeys } from "../../core/names.ts";
 import { isTaskLock } from "../../runs/commands/keys.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
-import type { Database, Step } from "./database/database.ts";
-import { names } from "./database/names.ts";
+import type { CommandContext, Database } from "./database/database.ts";
+import { namesTable } from "./database/names.ts";
 import { first } from "./first.ts";
 import { guard } from "./guard.ts";
 import { begin } from "./jobs/begin.ts";
 import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/combined.ts";
 import { finish } from "./jobs/finish.ts";
 import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
-import { look, readHistory, readJobs } from "./jobs/read.ts";
+import { readHistory, readJobs, readTaskRecord } from "./jobs/read.ts";
 import { removeJob } from "./jobs/remove.ts";
 import { forget, reopen } from "./jobs/reset.ts";
-import { readRunning } from "./jobs/running-attempt.ts";
+import { readWithRunningAttempts } from "./jobs/running-attempt.ts";
 import { latch } from "./latch.ts";
 import { acquire } from "./lock/acquire.ts";
 import { acquireAll } from "./lock/acquire-all.ts";
 import { forceRelease, resize } from "./lock/admin.ts";
 import { inspect, summarize } from "./lock/inspect.ts";
-import { cancel, convert, type Extension, extend, release } from "./lock/leases.ts";
+import { cancel, convert, extend, type LeaseExtension, release } from "./lock/leases.ts";
 import { findLock } from "./lock/lock.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
@@ -31,21 +31,22 @@ import { acquireAndRead, writeAndRelease } from "./update.ts";
 export const COMMANDS = {
   acquire,
   "acquire-all": acquireAll,
-  extend: (step: Step, leases: readonly Extension[]) => leases.map((lease) => extend(step, lease)),
-  release: (step: Step, leases: readonly { readonly name: string }[], claim: Claim) =>
-    leases.map(({ name }) => release(step, name, claim)).every(Boolean),
-  cancel(step: Step, targets: readonly Target[], claim: Claim) {
-    for (const target of targets) cancel(step, target, claim);
+  extend: (context: CommandContext, leases: readonly LeaseExtension[]) =>
+    leases.map((lease) => extend(context, lease)),
+  release: (context: CommandContext, leases: readonly { readonly name: string }[], claim: Claim) =>
+    leases.map(({ name }) => release(context, name, claim)).every(Boolean),
+  cancel(context: CommandContext, targets: readonly Target[], claim: Claim) {
+    for (const target of targets) cancel(context, target, claim);
   },
   convert,
   resize,
   "force-release": forceRelease,
   inspect,
-  "inspect-all": (step: Step, asked: readonly string[], limit: number) =>
-    asked.map((name) => inspectIfLock(step, name, limit)),
+  "inspect-all": (context: CommandContext, lockNames: readonly string[], limit: number) =>
+    lockNames.map((name) => inspectIfLock(context, name, limit)),
   "list-keys": listKeys,
-  "list-locks": (step: Step, asked: readonly string[]) =>
-    asked.flatMap((name) => summarize(step, name) ?? []),
+  "list-locks": (context: CommandContext, lockNames: readonly string[]) =>
+    lockNames.flatMap((name) => summarize(context, name) ?? []),
   latch,
 
   "acquire-and-read": acquireAndRead,
@@ -65,45 +66,56 @@ export const COMMANDS = {
   begin,
   finish,
   "remove-job": removeJob,
-  reopen: (step: Step, task: Task, force: boolean, lost: readonly string[]) =>
-    readRunning(step, lost, (hasEnded) => reopen(step, task, force, hasEnded)),
-  look: (step: Step, tasks: readonly Task[], results: boolean, lost: readonly string[], details = false) =>
-    readRunning(step, lost, (hasEnded) => ({
-      now: step.now,
-      records: tasks.map((task) => look(step, task, { results, details }, hasEnded)),
+  reopen: (context: CommandContext, task: Task, force: boolean, lostIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostIds, (hasEnded) => reopen(context, task, force, hasEnded)),
+  look: (
+    context: CommandContext,
+    tasks: readonly Task[],
+    results: boolean,
+    lostIds: readonly string[],
+    details = false,
+  ) =>
+    readWithRunningAttempts(context, lostIds, (hasEnded) => ({
+      now: context.now,
+      records: tasks.map((task) => readTaskRecord(context, task, { results, details }, hasEnded)),
     })),
-  history: (step: Step, job: string, limit: number, lost: readonly string[]) =>
-    readRunning(step, lost, (hasEnded) => readHistory(step, job, limit, hasEnded)),
-  jobs: (step: Step, query: Parameters<typeof readJobs>[1], lost: readonly string[]) =>
-    readRunning(step, lost, (hasEnded) => readJobs(step, query, hasEnded)),
+  history: (context: CommandContext, job: string, limit: number, lostIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostIds, (hasEnded) => readHistory(context, job, limit, hasEnded)),
+  jobs: (context: CommandContext, query: Parameters<typeof readJobs>[1], lostIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostIds, (hasEnded) => readJobs(context, query, hasEnded)),
 };
 
 export type Commands = typeof COMMANDS;
 
-export interface Call {
+export interface CommandCall {
   readonly namespace: string;
   readonly command: keyof Commands;
   readonly args: readonly unknown[];
 }
 
-export function execute(database: Database, now: number, { namespace, command, args }: Call): unknown {
-  const run = COMMANDS[command] as (step: Step, ...args: readonly unknown[]) => unknown;
+export function execute(database: Database, now: number, { namespace, command, args }: CommandCall): unknown {
+  const run = COMMANDS[command] as (context: CommandContext, ...args: readonly unknown[]) => unknown;
   return run({ database, namespace, now }, ...args);
 }
 
-function inspectIfLock(step: Step, name: string, limit: number) {
+function inspectIfLock(context: CommandContext, name: string, limit: number) {
   try {
-    return inspect(step, name, limit);
+    return inspect(context, name, limit);
   } catch (error) {
     return ignoreUnreadable(error);
   }
 }
 
 /** Returns the next cursor and one page of lock names as Redis keys, filtered by `prefix`. */
-function listKeys(step: Step, cursor: string, prefix: string, count: number): [string, ...string[]] {
-  const page = names(step).scan(cursor, count);
-  const listed = page.keys.filter((name) => !isFreeTaskLock(step, name));
-  const keys = listed.map((name) => buildKeys(step.namespace, name)[0] as string);
+function listKeys(
+  context: CommandContext,
+  cursor: string,
+  prefix: string,
+  count: number,
+): [string, ...string[]] {
+  const page = namesTable(context).scan(cursor, count);
+  const listedNames = page.keys.filter((name) => !isFreeTaskLock(context, name));
+  const keys = listedNames.map((name) => buildKeys(context.namespace, name)[0] as string);
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 
@@ -111,7 +123,7 @@ function listKeys(step: Step, cursor: string, prefix: string, count: number): [s
  * This store omits free task locks from lists. On Redis, lists include them, because SCAN can't tell that a lock is
  * free.
  */
-function isFreeTaskLock(step: Step, name: string): boolean {
-  const lock = isTaskLock(name) ? findLock(step, name) : undefined;
+function isFreeTaskLock(context: CommandContext, name: string): boolean {
+  const lock = isTaskLock(name) ? findLock(context, name) : undefined;
   return lock !== undefined && lock.holders.length + lock.waiters.length === 0;
 }

@@ -1,20 +1,20 @@
 import type { FirstRequest } from "../../first/commands/first-command.ts";
-import { openTable, type Step } from "./database/database.ts";
+import { type CommandContext, openTable } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 
-export interface First {
+export interface FirstRecord {
   readonly callId: string;
   readonly keptUntil: number;
 }
 
-export function firsts(step: Step): Table<First> {
-  return openTable(step, "firsts");
+export function firstsTable(context: CommandContext): Table<FirstRecord> {
+  return openTable(context, "firsts");
 }
 
 /** Claims the key if it's free, and returns whether this call owns it. Retries get the same result. */
-export function first(step: Step, { key, callId, forMs }: FirstRequest): boolean {
-  const found = firsts(step).get(key);
-  if (found) return found.callId === callId;
-  firsts(step).set(key, { callId, keptUntil: step.now + forMs });
+export function first(context: CommandContext, { key, callId, forMs }: FirstRequest): boolean {
+  const existing = firstsTable(context).get(key);
+  if (existing) return existing.callId === callId;
+  firstsTable(context).set(key, { callId, keptUntil: context.now + forMs });
   return true;
 }

@@ -3,10 +3,10 @@ import { isWorkerd } from "../../core/request-scope.ts";
 import type { StoreWithClock } from "../../core/store/shared-clock.ts";
 import type { Store } from "../../core/store/store.ts";
 import { checkKnown } from "../../core/validate.ts";
-import { commandStore } from "./client/command-store.ts";
+import { createCommandStore } from "./client/command-store.ts";
 import { execute } from "./commands.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";
-import { storeTime, testClock, watchLeaseEnds } from "./time.ts";
+import { createStoreTimeSource, createTestClock, watchLeaseEnds } from "./time.ts";
 
 /** Options for `memoryStore`. */
 export interface MemoryStoreOptions {
@@ -33,23 +33,23 @@ export interface MemoryStoreOptions {
 export function memoryStore(options: MemoryStoreOptions = {}): Store {
   const { clock } = checkKnown(options, ["clock"], "memoryStore option");
   const database = createDatabase();
-  if (clock === undefined) return storeOnTestClock(database);
+  if (clock === undefined) return createStoreWithTestClock(database);
   checkClock(clock);
-  return storeOver(database, () => Math.floor(clock.wall()));
+  return createStoreFromDatabase(database, () => Math.floor(clock.wall()));
 }
 
-function storeOnTestClock(database: MemoryDatabase): StoreWithClock {
-  const sharedClock = testClock();
-  const now = storeTime(sharedClock, database);
-  const store = storeOver(database, now);
+function createStoreWithTestClock(database: MemoryDatabase): StoreWithClock {
+  const sharedClock = createTestClock();
+  const now = createStoreTimeSource(sharedClock, database);
+  const store = createStoreFromDatabase(database, now);
   const afterCommand = watchLeaseEnds(sharedClock, database, now);
   return { ...store, run: (...request) => store.run(...request).finally(afterCommand), sharedClock };
 }
 
 /** `now` returns integer milliseconds since the epoch. */
-export function storeOver(database: MemoryDatabase, now: () => number): Store {
+export function createStoreFromDatabase(database: MemoryDatabase, now: () => number): Store {
   return {
-    ...commandStore("memoryStore()", async (call, { signal, onSend }) => {
+    ...createCommandStore("memoryStore()", async (call, { signal, onSend }) => {
       if (signal?.aborted) throw signal.reason;
       onSend?.();
       const reply = await execute(database, now(), call);

@@ -1,6 +1,6 @@
 import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../../core/clock.ts";
 import type { MemoryDatabase } from "./database/database.ts";
-import { names } from "./database/names.ts";
+import { namesTable } from "./database/names.ts";
 import { findLock } from "./lock/lock.ts";
 
 // Tests can fake timers, `Date`, and `performance` independently (`node:test` never fakes `performance`). If a store
@@ -8,9 +8,9 @@ import { findLock } from "./lock/lock.ts";
 // Sharing one clock makes them measure leases the same way.
 
 /** Real timers fire early by less than this. */
-const EARLY_MS = 2;
+const TIMER_TOLERANCE_MS = 2;
 /** `Date` has millisecond resolution. */
-const ROUNDING_MS = 1;
+const DATE_RESOLUTION_MS = 1;
 
 const platformSetTimeout = setTimeout;
 const PlatformDate = Date;
@@ -19,7 +19,7 @@ function hasFakeTimers(): boolean {
   return setTimeout !== platformSetTimeout;
 }
 
-interface Reading {
+interface ClockReading {
   readonly setTimeout: unknown;
   readonly at: number;
   readonly date: number;
@@ -29,21 +29,21 @@ interface Reading {
  * The platform clock, except that `now()` also advances when a fake timer fires. While fake timers are installed, it
  * advances with `Date` too.
  */
-export function testClock(): Clock {
+export function createTestClock(): Clock {
   let latest = 0;
   let aheadMs = 0;
   /** The baseline for measuring elapsed time with `Date`. Each set of fake timers starts at its own date. */
-  let origin: Reading | undefined;
+  let baseline: ClockReading | undefined;
   const now = () => {
-    const byDate =
-      hasFakeTimers() && origin?.setTimeout === setTimeout ? origin.at + Date.now() - origin.date : 0;
-    const byPlatform = systemClock.now();
-    latest = Math.max(latest, byPlatform + aheadMs, byDate);
+    const dateNow =
+      hasFakeTimers() && baseline?.setTimeout === setTimeout ? baseline.at + Date.now() - baseline.date : 0;
+    const platformNow = systemClock.now();
+    latest = Math.max(latest, platformNow + aheadMs, dateNow);
     // Remember how far ahead of the platform clock we are, so later readings continue from here. This also stops the
     // clock from moving backward when a fake `performance` starts at 0.
-    aheadMs = latest - byPlatform;
-    if (hasFakeTimers() && origin?.setTimeout !== setTimeout)
-      origin = { setTimeout, at: latest, date: Date.now() };
+    aheadMs = latest - platformNow;
+    if (hasFakeTimers() && baseline?.setTimeout !== setTimeout)
+      baseline = { setTimeout, at: latest, date: Date.now() };
     return latest;
   };
   return {
@@ -53,11 +53,11 @@ export function testClock(): Clock {
       const start = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
         // When a timer fires, its delay has elapsed even if no clock shows it.
-        if (start.at + ms - now() >= EARLY_MS) {
+        if (start.at + ms - now() >= TIMER_TOLERANCE_MS) {
           latest = start.at + ms;
-          // Measure `Date` from this timer's start, because the test may have set the date back since `origin` was
+          // Measure `Date` from this timer's start, because the test may have set the date back since `baseline` was
           // recorded.
-          origin = start;
+          baseline = start;
         }
         fn();
       }, ms);
@@ -70,17 +70,17 @@ export function testClock(): Clock {
  * `Date` while a lease is held. If a test only sets the date, the holder's timers don't run. Following that jump could
  * expire a lease that had no chance to renew.
  */
-export function storeTime(clock: Clock, database: MemoryDatabase): () => number {
+export function createStoreTimeSource(clock: Clock, database: MemoryDatabase): () => number {
   let start = { time: clock.wall(), at: instant(clock) };
   return () => {
     const date = clock.wall();
-    const steady = Math.floor(start.time + elapsedMs(clock, start.at));
-    if (Math.abs(date - steady) <= ROUNDING_MS) return date;
-    const ends = listLeaseEnds(database, steady);
-    if (ends.some((end) => end > steady)) return steady;
+    const monotonicTime = Math.floor(start.time + elapsedMs(clock, start.at));
+    if (Math.abs(date - monotonicTime) <= DATE_RESOLUTION_MS) return date;
+    const leaseEnds = listLeaseEnds(database, monotonicTime);
+    if (leaseEnds.some((end) => end > monotonicTime)) return monotonicTime;
     // Follow the jump in `Date`. But if an expired lease is still stored, don't go backward, because that would revive
     // the lease.
-    start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
+    start = { time: leaseEnds.length > 0 ? Math.max(date, monotonicTime) : date, at: instant(clock) };
     return start.time;
   };
 }
@@ -89,32 +89,32 @@ export function storeTime(clock: Clock, database: MemoryDatabase): () => number 
  * The interval of the `watchLeaseEnds` timer. It's short because some tests run all pending timers. If one timer lasted
  * as long as the lease, running it would advance the clock far enough to expire the lease.
  */
-const WATCH_MS = 1000;
+const WATCH_INTERVAL_MS = 1000;
 
 /**
  * If a test fakes timers but not `Date`, only a timer can reveal elapsed time. The returned function, called after each
  * command, keeps a timer running until the last lease ends.
  */
 export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
-  let latest: unknown;
+  let latestTimer: unknown;
   return function watch() {
     if (!hasFakeTimers() || Date !== PlatformDate) return;
     const time = now();
     if (!listLeaseEnds(database, time).some((end) => end > time)) return;
     // Ignore earlier timers instead of clearing them. If a timer was created before `node:test` reset its fake timers,
     // clearing it removes the wrong timer.
-    const timer = backgroundTimer(clock, () => timer === latest && watch(), WATCH_MS);
-    latest = timer;
+    const timer = backgroundTimer(clock, () => timer === latestTimer && watch(), WATCH_INTERVAL_MS);
+    latestTimer = timer;
   };
 }
 
 function listLeaseEnds(database: MemoryDatabase, now: number): number[] {
   const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
   return [...namespaces].flatMap((namespace) => {
-    const step = { database, namespace, now };
-    const locks = names(step)
+    const context = { database, namespace, now };
+    const locks = namesTable(context)
       .scan("0", Number.POSITIVE_INFINITY)
-      .keys.map((name) => findLock(step, name));
+      .keys.map((name) => findLock(context, name));
     return locks.flatMap((lock) => lock?.holders.map(({ expiresAt }) => expiresAt) ?? []);
   });
 }

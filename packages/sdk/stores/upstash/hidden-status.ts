@@ -3,7 +3,7 @@ import { fetchText, postRequest } from "../../core/store/http-request.ts";
 import { isProxyError } from "../../core/store/server-error.ts";
 
 /** A proxy may use one message for different statuses, so a status only applies while its message keeps coming. */
-const FORGET_MS = 10_000;
+const STATUS_CACHE_MS = 10_000;
 
 /** A REST server that can be reached without the `@upstash/redis` client. */
 export interface Endpoint {
@@ -25,11 +25,11 @@ export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus 
   // Not a promise, because a Worker's requests can't await each other's I/O.
   let last: { readonly line: string; readonly status: number; seenAt: number } | undefined;
   return async (line, signal) => {
-    if (last && systemClock.now() - last.seenAt > FORGET_MS) last = undefined;
+    if (last && systemClock.now() - last.seenAt > STATUS_CACHE_MS) last = undefined;
     if (line !== last?.line && isProxyError(line)) {
       const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
       // The PING bypasses the client's middleware, so a different message may have a different cause.
-      if (response && "status" in response && messageIn(response.text) === line)
+      if (response && "status" in response && parseErrorMessage(response.text) === line)
         last = { line, status: response.status, seenAt: 0 };
     }
     if (line !== last?.line) return undefined;
@@ -39,7 +39,7 @@ export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus 
 }
 
 /** Reads a body as the client does, which reports JSON without an `error` as "undefined". */
-function messageIn(text: string): string | undefined {
+function parseErrorMessage(text: string): string | undefined {
   try {
     return String(JSON.parse(text).error);
   } catch {

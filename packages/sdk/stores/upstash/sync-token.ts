@@ -16,6 +16,6 @@ export function sendsSyncToken({ readYourWrites }: SyncingRequester): boolean {
  * Makes the client's next request send the latest sync token. Without this, some client versions send each token one
  * request late, because they copy their headers before adding the token.
  */
-export function passOnSyncToken({ readYourWrites, upstashSyncToken, headers }: SyncingRequester): void {
+export function applySyncToken({ readYourWrites, upstashSyncToken, headers }: SyncingRequester): void {
   if (readYourWrites && upstashSyncToken && headers) headers["upstash-sync-token"] = upstashSyncToken;
 }

@@ -16,10 +16,10 @@ import {
   traitsOf,
   wrongClient,
 } from "../../core/store/index.ts";
-import { notConfigured } from "../../core/store/not-configured.ts";
+import { notConfiguredError } from "../../core/store/not-configured.ts";
 import { withExplanation, withoutToken } from "../../core/store/redact.ts";
 import { createStatusFinder, type Endpoint, type FindStatus } from "./hidden-status.ts";
-import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
+import { applySyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
 export type UpstashStoreOptions = StoreTiming;
@@ -51,7 +51,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
-      send: sendOver(requester, endpoint && createStatusFinder(endpoint)),
+      send: createTransportSend(requester, endpoint && createStatusFinder(endpoint)),
       opensConnections: true,
       ...describeServer(requester),
       listen: endpoint && restListen(endpoint.fetch, endpoint.url, endpoint.token),
@@ -103,7 +103,7 @@ function findRequester(redis: UpstashRedis): Requester {
  */
 function checkCredentials(requester: Requester): void {
   if ((requester as HttpClient).hasCredentials === false)
-    throw notConfigured(
+    throw notConfiguredError(
       "upstashStore: the Redis client has no url or no token; check UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN.",
     );
 }
@@ -114,17 +114,17 @@ function findToken(requester: Requester): string {
 }
 
 /** `fetch` errors other than network failures are rethrown. */
-function sendOver(requester: Requester, findStatus: FindStatus | undefined): Transport["send"] {
+function createTransportSend(requester: Requester, findStatus: FindStatus | undefined): Transport["send"] {
   return async (commands, signal) => {
-    const [single = [], ...others] = commands;
-    const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: single };
+    const [firstCommand = [], ...others] = commands;
+    const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: firstCommand };
     const token = findToken(requester);
     try {
-      const answer = await requester.request({ ...request, signal: signal() });
-      passOnSyncToken(requester);
-      return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
-    } catch (thrown) {
-      const outcome = decodeError(thrown, { token, body: JSON.stringify(commands) });
+      const response = await requester.request({ ...request, signal: signal() });
+      applySyncToken(requester);
+      return withoutToken(restReplies(response, commands.length) ?? [INVALID_RESPONSE], token);
+    } catch (error) {
+      const outcome = decodeError(error, { token, body: JSON.stringify(commands) });
       const status = "error" in outcome && (await findStatus?.(outcome.error, signal()));
       if (status) return [{ retry: "status", text: `HTTP ${status}`, isOutage: isOutageStatus(status) }];
       return withoutToken([outcome], token);
@@ -132,7 +132,7 @@ function sendOver(requester: Requester, findStatus: FindStatus | undefined): Tra
   };
 }
 
-const NOT_THE_PROTOCOL = {
+const INVALID_RESPONSE = {
   retry: "network",
   text: "the response was not Upstash REST JSON",
   isOutage: false,
@@ -142,12 +142,12 @@ const NOT_THE_PROTOCOL = {
  * Decodes a client error, stripping secrets from its message. For a non-2xx status, the message is "<server's error>,
  * command was: <the whole command>". For a non-JSON response, it contains the body.
  */
-function decodeError(thrown: unknown, sent: Sent): SendOutcome {
-  const { name = "", message = "" } = (thrown ?? {}) as Partial<Error>;
+function decodeError(error: unknown, request: Sent): SendOutcome {
+  const { name = "", message = "" } = (error ?? {}) as Partial<Error>;
   if (name === "UpstashError") return { error: message.split(", command was: ", 1)[0] ?? "" };
   if (name === "UpstashJSONParseError" || name === "SyntaxError")
-    return { ...NOT_THE_PROTOCOL, text: withExplanation(NOT_THE_PROTOCOL.text, cloudflareError(message)) };
-  return fetchFailure(thrown, sent);
+    return { ...INVALID_RESPONSE, text: withExplanation(INVALID_RESPONSE.text, cloudflareError(message)) };
+  return fetchFailure(error, request);
 }
 
 interface HttpClient {

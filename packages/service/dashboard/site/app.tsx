@@ -14,21 +14,21 @@ import "./styles/jobs.css";
 import "./styles/once.css";
 import type { ApiError } from "./api/client.ts";
 import { FormDialog } from "./components/dialog.tsx";
-import { plain, ZONE } from "./components/format.ts";
-import { type Colour, Mark } from "./components/status-icons.tsx";
-import { Text } from "./components/text.tsx";
-import { Empty } from "./components/view.tsx";
+import { escapeInvisible, TIME_ZONE } from "./components/format.ts";
+import { type Color, StatusIcon } from "./components/status-icons.tsx";
+import { SafeText } from "./components/text.tsx";
+import { EmptyState } from "./components/view.tsx";
 import icon from "./icon.svg";
-import { isUnused } from "./state/idle.ts";
+import { isIdle } from "./state/idle.ts";
 import { type LiveState, liveState } from "./state/live.ts";
-import { choices, choose, type Route, route } from "./state/route.ts";
+import { type Route, route, setViewParams, viewParams } from "./state/route.ts";
 import {
-  chooseTenant,
-  outage,
-  resume,
+  outageError,
+  restoreSession,
   type Session,
   session,
   signOut,
+  switchTenant,
   TENANT_PATTERN,
 } from "./state/session.ts";
 import { AuditView } from "./views/audit.tsx";
@@ -41,7 +41,7 @@ import { OnceView } from "./views/once.tsx";
 import { OverviewView } from "./views/overview.tsx";
 import { SignInView } from "./views/sign-in.tsx";
 
-const LISTS = {
+const NAV_VIEWS = {
   locks: ["Locks", LocksView, "#/"],
   once: ["Once", OnceView, "#/once"],
   jobs: ["Jobs", JobsView, "#/jobs"],
@@ -50,68 +50,70 @@ const LISTS = {
   audit: ["Audit", AuditView, "#/audit"],
 } as const;
 
-function isForAdmins(view: string): boolean {
+function isAdminView(view: string): boolean {
   return view === "keys" || view === "audit";
 }
 
 function App() {
-  const signedIn = session.value;
-  const at = route.value;
+  const currentSession = session.value;
+  const currentRoute = route.value;
   useEffect(() => {
-    document.title = signedIn === null ? "Sign in · Holdfast" : formatTitle(at);
-  }, [at, signedIn]);
+    document.title = currentSession === null ? "Sign in · Holdfast" : formatTitle(currentRoute);
+  }, [currentRoute, currentSession]);
   // Links in alerts specify a tenant. Switch the operator to that tenant, then remove it from the URL.
-  const { tenant: linked } = choices.value;
+  const { tenant: linkedTenant } = viewParams.value;
   useEffect(() => {
-    if (linked === undefined || signedIn === null) return;
-    if (signedIn.me.via === "operator" && linked !== signedIn.tenant)
-      void chooseTenant(linked).catch(() => {});
-    choose({ tenant: "" });
-  }, [linked, signedIn]);
-  if (signedIn === null) return outage.value === null ? <SignInView /> : <Waiting error={outage.value} />;
-  const { version } = signedIn.me;
+    if (linkedTenant === undefined || currentSession === null) return;
+    if (currentSession.me.via === "operator" && linkedTenant !== currentSession.tenant)
+      void switchTenant(linkedTenant).catch(() => {});
+    setViewParams({ tenant: "" });
+  }, [linkedTenant, currentSession]);
+  if (currentSession === null)
+    return outageError.value === null ? <SignInView /> : <OutageScreen error={outageError.value} />;
+  const { version } = currentSession.me;
   return (
     <>
       <button type="button" class="skip" onClick={() => document.getElementById("main")?.focus()}>
         Skip to content
       </button>
-      <Header session={signedIn} route={at} />
+      <Header session={currentSession} route={currentRoute} />
       <main id="main" tabIndex={-1}>
-        <View session={signedIn} at={at} />
+        <View session={currentSession} at={currentRoute} />
       </main>
-      {isUnused.value && (
+      {isIdle.value && (
         <p class="notice unused" data-tone="warn" role="status">
           This tab is idle, so its data may be up to 10 minutes old. Move the pointer to refresh.
         </p>
       )}
       <footer class="page-foot muted small">
-        Holdfast{version !== undefined && ` ${version}`} · Time zone: {ZONE}
+        Holdfast{version !== undefined && ` ${version}`} · Time zone: {TIME_ZONE}
       </footer>
     </>
   );
 }
 
-function View({ session: signedIn, at }: { session: Session; at: Route }) {
-  if (isForAdmins(at.view) && !signedIn.mayAdminister)
-    return <Lacking scope="locks:admin" what="manage keys or read the audit log" />;
-  if (!isForAdmins(at.view) && !signedIn.mayRead) return <Lacking scope="locks:read" what="read locks" />;
+function View({ session: currentSession, at }: { session: Session; at: Route }) {
+  if (isAdminView(at.view) && !currentSession.canAdminister)
+    return <MissingScope scope="locks:admin" what="manage keys or read the audit log" />;
+  if (!isAdminView(at.view) && !currentSession.canRead)
+    return <MissingScope scope="locks:read" what="read locks" />;
   if ("name" in at) {
-    const Named = at.view === "lock" ? LockView : JobView;
-    return <Named session={signedIn} name={at.name} key={`${signedIn.tenant} ${at.name}`} />;
+    const DetailView = at.view === "lock" ? LockView : JobView;
+    return <DetailView session={currentSession} name={at.name} key={`${currentSession.tenant} ${at.name}`} />;
   }
-  const [, Listed] = LISTS[at.view];
-  return <Listed session={signedIn} key={signedIn.tenant} />;
+  const [, ListView] = NAV_VIEWS[at.view];
+  return <ListView session={currentSession} key={currentSession.tenant} />;
 }
 
 /** Shown when the key can't be verified after a reload. */
-function Waiting({ error }: { error: ApiError }) {
+function OutageScreen({ error }: { error: ApiError }) {
   return (
     <main class="sign-in">
       <div role="status">
-        <Empty title="Waiting for the lock service">
+        <EmptyState title="Waiting for the lock service">
           <p>{error.message}</p>
           <p>This page will load when the service is back. Your key is still saved in this tab.</p>
-        </Empty>
+        </EmptyState>
       </div>
       <div class="actions">
         <button type="button" onClick={() => location.reload()}>
@@ -125,7 +127,7 @@ function Waiting({ error }: { error: ApiError }) {
   );
 }
 
-function Lacking({ scope, what }: { scope: string; what: string }) {
+function MissingScope({ scope, what }: { scope: string; what: string }) {
   return (
     <div class="empty">
       <h1 class="empty-title">Your key doesn't have permission to {what}.</h1>
@@ -137,11 +139,13 @@ function Lacking({ scope, what }: { scope: string; what: string }) {
   );
 }
 
-function formatTitle(at: Route): string {
-  return `${"name" in at ? plain(at.name).slice(0, 80) : LISTS[at.view][0]} · Holdfast`;
+function formatTitle(currentRoute: Route): string {
+  return `${"name" in currentRoute ? escapeInvisible(currentRoute.name).slice(0, 80) : NAV_VIEWS[currentRoute.view][0]} · Holdfast`;
 }
 
-const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, tone: Colour]>> = {
+const LIVE_STATE_LABELS: Readonly<
+  Record<LiveState, readonly [statusText: string, description: string, tone: Color]>
+> = {
   connecting: ["Connecting", "Connecting to the event stream.", "muted"],
   live: ["Live", "Changes appear in real time.", "good"],
   reconnecting: ["Reconnecting", "Event stream lost. Missed events appear after reconnecting.", "warn"],
@@ -151,8 +155,8 @@ const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, to
 };
 
 function Header({ session, route }: { session: Session; route: Route }) {
-  const here = "name" in route ? `${route.view}s` : route.view;
-  const live = session.mayRead && (route.view === "locks" || route.view === "lock");
+  const activeView = "name" in route ? `${route.view}s` : route.view;
+  const showLiveStatus = session.canRead && (route.view === "locks" || route.view === "lock");
   return (
     <header class="top">
       <a class="brand" href="#/" aria-label="Holdfast">
@@ -160,10 +164,10 @@ function Header({ session, route }: { session: Session; route: Route }) {
         <span class="brand-name">Holdfast</span>
       </a>
       <nav aria-label="Main">
-        {Object.entries(LISTS).map(
+        {Object.entries(NAV_VIEWS).map(
           ([view, [title, , href]]) =>
-            (session.mayAdminister || !isForAdmins(view)) && (
-              <a href={href} aria-current={view === here ? "page" : undefined} key={view}>
+            (session.canAdminister || !isAdminView(view)) && (
+              <a href={href} aria-current={view === activeView ? "page" : undefined} key={view}>
                 {title}
               </a>
             ),
@@ -172,13 +176,13 @@ function Header({ session, route }: { session: Session; route: Route }) {
       </nav>
       <div class="top-end">
         <span role="status" class="live-place">
-          {live && <Live state={liveState.value} />}
+          {showLiveStatus && <LiveIndicator state={liveState.value} />}
         </span>
         {session.me.via === "operator" ? (
-          <TenantChoice tenant={session.tenant} />
+          <TenantSwitcher tenant={session.tenant} />
         ) : (
           <span class="muted who-am-i" title={`${session.me.id}: ${session.me.scopes.join(", ")}`}>
-            <Text value={session.me.label ?? session.me.id} />
+            <SafeText value={session.me.label ?? session.me.id} />
           </span>
         )}
         <button type="button" class="quiet" onClick={() => signOut()}>
@@ -189,32 +193,32 @@ function Header({ session, route }: { session: Session; route: Route }) {
   );
 }
 
-function Live({ state }: { state: LiveState }) {
-  const [word, about, tone] = LIVE[state];
+function LiveIndicator({ state }: { state: LiveState }) {
+  const [statusText, description, tone] = LIVE_STATE_LABELS[state];
   return (
-    <span class="live" data-tone={tone} title={about}>
-      <Mark of={["circle", tone]} />
-      {word}
+    <span class="live" data-tone={tone} title={description}>
+      <StatusIcon of={["circle", tone]} />
+      {statusText}
     </span>
   );
 }
 
-function TenantChoice({ tenant }: { tenant: string }) {
-  const open = useSignal(false);
+function TenantSwitcher({ tenant }: { tenant: string }) {
+  const isOpen = useSignal(false);
   return (
     <>
-      <button type="button" class="quiet" onClick={() => (open.value = true)}>
+      <button type="button" class="quiet" onClick={() => (isOpen.value = true)}>
         {tenant === "" ? "Operator" : `Tenant ${tenant}`}
       </button>
-      {open.value && (
+      {isOpen.value && (
         <FormDialog
           title="Switch tenant"
-          verb="Switch"
+          submitLabel="Switch"
           send={async (form) => {
-            await chooseTenant(String(form.get("tenant")).trim());
-            open.value = false;
+            await switchTenant(String(form.get("tenant")).trim());
+            isOpen.value = false;
           }}
-          onClose={() => (open.value = false)}
+          onClose={() => (isOpen.value = false)}
         >
           <label>
             <span>
@@ -234,5 +238,5 @@ function TenantChoice({ tenant }: { tenant: string }) {
   );
 }
 
-await resume();
+await restoreSession();
 render(<App />, document.getElementById("app") as HTMLElement);

@@ -17,12 +17,12 @@ export function route<
   const { problems = [], ...others } = rest;
   const { body, params, query } = rest.request ?? {};
   const codes: ProblemCode[] = [
-    ...(rest.security?.length ? [...SIGNED, ...ALWAYS] : []),
-    ...(body ? BODY : params || query ? (["invalid-argument"] as const) : []),
+    ...(rest.security?.length ? [...AUTH_PROBLEMS, ...SERVER_PROBLEMS] : []),
+    ...(body ? BODY_PROBLEMS : params || query ? (["invalid-argument"] as const) : []),
     ...problems,
-    ...(ON_LOCKS.test(path) ? (["kind-mismatch"] as const) : []),
+    ...(LOCK_PATH_PATTERN.test(path) ? (["kind-mismatch"] as const) : []),
   ];
-  const responses: Rest["responses"] = { ...rest.responses, ...responsesFor(codes) };
+  const responses: Rest["responses"] = { ...rest.responses, ...errorResponses(codes) };
   return createRoute({
     ...(others as unknown as Rest),
     responses,
@@ -33,28 +33,39 @@ export function route<
   });
 }
 
-export const name = z.object({ name: lockName.openapi({ param: { name: "name", in: "path" } }) });
-export const json = <T extends z.ZodType>(schema: T, description: string) => ({
+export const nameParams = z.object({ name: lockName.openapi({ param: { name: "name", in: "path" } }) });
+export const jsonResponse = <T extends z.ZodType>(schema: T, description: string) => ({
   description,
   content: { "application/json": { schema } },
 });
-export const body = <T extends z.ZodType>(schema: T) => ({
+export const jsonBody = <T extends z.ZodType>(schema: T) => ({
   content: { "application/json": { schema } },
   required: true as const,
 });
-export const stream = (description: string) => ({
+export const streamResponse = (description: string) => ({
   description,
   content: { "text/event-stream": { schema: z.string() } },
 });
 
 /** Routes that can return `kind-mismatch`. */
-const ON_LOCKS = /^\/v1\/(locks\/|leases|latches)/;
+const LOCK_PATH_PATTERN = /^\/v1\/(locks\/|leases|latches)/;
 
-export const ALWAYS = ["internal", "misconfigured", "unavailable", "under-replicated", "refused"] as const;
-const SIGNED = ["unauthorized", "forbidden", "rate-limited", "malformed-path"] as const;
-const BODY = ["malformed-json", "body-too-large", "unsupported-media-type", "invalid-argument"] as const;
+export const SERVER_PROBLEMS = [
+  "internal",
+  "misconfigured",
+  "unavailable",
+  "under-replicated",
+  "refused",
+] as const;
+const AUTH_PROBLEMS = ["unauthorized", "forbidden", "rate-limited", "malformed-path"] as const;
+const BODY_PROBLEMS = [
+  "malformed-json",
+  "body-too-large",
+  "unsupported-media-type",
+  "invalid-argument",
+] as const;
 
-const HEADERS: Record<number, Record<string, { description: string; schema: object }>> = {
+const HEADERS_BY_STATUS: Record<number, Record<string, { description: string; schema: object }>> = {
   401: {
     "WWW-Authenticate": {
       description: "Why the key or token was rejected.",
@@ -70,24 +81,24 @@ function retryAfter(description: string) {
   return { "Retry-After": { description, schema: { type: "integer", minimum: 1 } } };
 }
 
-function responsesFor(codes: readonly ProblemCode[]) {
+function errorResponses(codes: readonly ProblemCode[]) {
   const responses: Record<number, { description: string; content: object; headers?: object }> = {};
   const examples: Record<number, Record<string, object>> = {};
   for (const code of codes) {
     const { status, title } = PROBLEMS[code];
-    const before = responses[status];
-    const shown = { ...examples[status], [code]: { $ref: `#/components/examples/${code}` } };
-    examples[status] = shown;
+    const existing = responses[status];
+    const statusExamples = { ...examples[status], [code]: { $ref: `#/components/examples/${code}` } };
+    examples[status] = statusExamples;
     responses[status] = {
-      description: before ? `${before.description}. ${title} (${code})` : `${title} (${code})`,
-      content: { "application/problem+json": { schema: problem, examples: shown } },
-      ...(HEADERS[status] && { headers: HEADERS[status] }),
+      description: existing ? `${existing.description}. ${title} (${code})` : `${title} (${code})`,
+      content: { "application/problem+json": { schema: problem, examples: statusExamples } },
+      ...(HEADERS_BY_STATUS[status] && { headers: HEADERS_BY_STATUS[status] }),
     };
   }
   return responses;
 }
 
-export const needs = (scope: Scope, tag: string) => ({
+export const requiresScope = (scope: Scope, tag: string) => ({
   tags: [tag],
   security: [{ key: [scope] }, { jwt: [scope] }],
 });

@@ -1,37 +1,40 @@
-import * as acquiring from "../acquire.ts";
-import * as looking from "../inspect.ts";
-import * as holding from "../leases.ts";
-import { body, idempotent, json, name, needs, route } from "./helpers.ts";
+import * as acquireSchemas from "../acquire.ts";
+import * as inspectSchemas from "../inspect.ts";
+import * as leaseSchemas from "../leases.ts";
+import { idempotent, jsonBody, jsonResponse, nameParams, requiresScope, route } from "./helpers.ts";
 
 export const lockRoutes = {
   acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {
-    ...needs("locks:acquire", "Locks"),
-    request: { params: name, headers: idempotent, body: body(acquiring.acquireBody) },
+    ...requiresScope("locks:acquire", "Locks"),
+    request: { params: nameParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
     responses: {
-      200: json(acquiring.leaseAnswer, "The lease."),
-      202: json(acquiring.queued, "The request was queued (see `inQueue`)."),
+      200: jsonResponse(acquireSchemas.leaseResponse, "The lease."),
+      202: jsonResponse(acquireSchemas.queuedResponse, "The request was queued (see `inQueue`)."),
     },
     problems: ["held", "queue-full", "attempt-ended"],
   }),
   extend: route("post", "/v1/locks/{name}/extend", "extendLock", "Extend a lock", {
-    ...needs("locks:acquire", "Locks"),
-    request: { params: name, body: body(holding.extendBody) },
-    responses: { 200: json(acquiring.leaseAnswer, "The extended lease.") },
+    ...requiresScope("locks:acquire", "Locks"),
+    request: { params: nameParams, body: jsonBody(leaseSchemas.extendBody) },
+    responses: { 200: jsonResponse(acquireSchemas.leaseResponse, "The extended lease.") },
     problems: ["lost"],
   }),
   release: route("post", "/v1/locks/{name}/release", "releaseLock", "Release a lock", {
-    ...needs("locks:acquire", "Locks"),
-    request: { params: name, body: body(holding.releaseBody) },
+    ...requiresScope("locks:acquire", "Locks"),
+    request: { params: nameParams, body: jsonBody(leaseSchemas.releaseBody) },
     responses: {
-      200: json(holding.releaseAnswer, "The outcome: released, already expired, or already lost."),
+      200: jsonResponse(
+        leaseSchemas.releaseResponse,
+        "The outcome: released, already expired, or already lost.",
+      ),
     },
   }),
   withdraw: route("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire request", {
     description:
       "Releases the attempt's lease, removes the attempt from the queue, and blocks its late-arriving requests. " +
       "Send the same body as the acquire request, including `attemptId` and `owner`.",
-    ...needs("locks:acquire", "Locks"),
-    request: { params: name, headers: idempotent, body: body(acquiring.acquireBody) },
+    ...requiresScope("locks:acquire", "Locks"),
+    request: { params: nameParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
     responses: {
       204: { description: "The attempt was canceled." },
     },
@@ -42,55 +45,64 @@ export const lockRoutes = {
     "convertLock",
     "Convert a read lease to a write lease, or vice versa",
     {
-      ...needs("locks:acquire", "Locks"),
-      request: { params: name, body: body(holding.convertBody) },
-      responses: { 200: json(holding.convertAnswer, "The lease has the new mode.") },
+      ...requiresScope("locks:acquire", "Locks"),
+      request: { params: nameParams, body: jsonBody(leaseSchemas.convertBody) },
+      responses: { 200: jsonResponse(leaseSchemas.convertResponse, "The lease has the new mode.") },
       problems: ["lost", "other-readers", "kind-mismatch"],
     },
   ),
   resize: route("post", "/v1/locks/{name}/resize", "resizeSemaphore", "Change a semaphore's permits", {
-    ...needs("locks:admin", "Locks"),
-    request: { params: name, body: body(holding.resizeBody) },
+    ...requiresScope("locks:admin", "Locks"),
+    request: { params: nameParams, body: jsonBody(leaseSchemas.resizeBody) },
     responses: {
       204: { description: "The semaphore has the new number of permits." },
     },
   }),
   inspect: route("get", "/v1/locks/{name}", "inspectLock", "Inspect a lock", {
-    ...needs("locks:read", "Locks"),
-    request: { params: name },
-    responses: { 200: json(looking.inspection, "The lock's state. Attempt IDs are shown as hashes.") },
+    ...requiresScope("locks:read", "Locks"),
+    request: { params: nameParams },
+    responses: {
+      200: jsonResponse(inspectSchemas.inspection, "The lock's state. Attempt IDs are shown as hashes."),
+    },
   }),
   break: route("delete", "/v1/locks/{name}", "breakLock", "Force-release a lock", {
     description:
       "Ends all of the lock's leases or, if you send `fence`, only the lease with that fencing token. Holders find out on their next request. Until then, only fencing tokens can stop their writes.",
-    ...needs("locks:admin", "Locks"),
-    request: { params: name, body: { ...body(looking.breakBody), required: false } },
-    responses: { 200: json(looking.breakAnswer, "The lock is free or was granted to the next waiter.") },
+    ...requiresScope("locks:admin", "Locks"),
+    request: { params: nameParams, body: { ...jsonBody(inspectSchemas.breakBody), required: false } },
+    responses: {
+      200: jsonResponse(inspectSchemas.breakResponse, "The lock is free or was granted to the next waiter."),
+    },
   }),
   list: route("get", "/v1/locks", "listLocks", "List locks", {
-    ...needs("locks:read", "Locks"),
-    request: { query: looking.listQuery },
+    ...requiresScope("locks:read", "Locks"),
+    request: { query: inspectSchemas.listQuery },
     responses: {
-      200: json(looking.lockPage, "A page of locks. An empty page isn't necessarily the last one."),
+      200: jsonResponse(
+        inspectSchemas.lockPage,
+        "A page of locks. An empty page isn't necessarily the last one.",
+      ),
     },
   }),
 
   // Multi-lock leases and latches.
   acquireAll: route("post", "/v1/leases/acquire", "acquireLocks", "Acquire multiple locks (all or nothing)", {
-    ...needs("locks:acquire", "Leases over several names"),
-    request: { headers: idempotent, body: body(acquiring.acquireAllBody) },
-    responses: { 200: json(acquiring.leaseAnswer, "The lease.") },
+    ...requiresScope("locks:acquire", "Leases over several names"),
+    request: { headers: idempotent, body: jsonBody(acquireSchemas.acquireAllBody) },
+    responses: { 200: jsonResponse(acquireSchemas.leaseResponse, "The lease.") },
     problems: ["held", "attempt-ended"],
   }),
   extendAll: route("post", "/v1/leases/extend", "extendLeases", "Extend multiple locks", {
-    ...needs("locks:acquire", "Leases over several names"),
-    request: { body: body(holding.extendAllBody) },
-    responses: { 200: json(holding.extendAllAnswer, "The time left on each lease.") },
+    ...requiresScope("locks:acquire", "Leases over several names"),
+    request: { body: jsonBody(leaseSchemas.extendAllBody) },
+    responses: { 200: jsonResponse(leaseSchemas.extendAllResponse, "The time left on each lease.") },
   }),
   releaseAll: route("post", "/v1/leases/release", "releaseLeases", "Release multiple locks", {
-    ...needs("locks:acquire", "Leases over several names"),
-    request: { body: body(holding.releaseAllBody) },
-    responses: { 200: json(holding.releaseAnswer, "`released` only if all locks were still held.") },
+    ...requiresScope("locks:acquire", "Leases over several names"),
+    request: { body: jsonBody(leaseSchemas.releaseAllBody) },
+    responses: {
+      200: jsonResponse(leaseSchemas.releaseResponse, "`released` only if all locks were still held."),
+    },
   }),
   withdrawAll: route(
     "post",
@@ -98,8 +110,8 @@ export const lockRoutes = {
     "withdrawAcquireOfLocks",
     "Cancel a request to acquire multiple locks",
     {
-      ...needs("locks:acquire", "Leases over several names"),
-      request: { headers: idempotent, body: body(acquiring.acquireAllBody) },
+      ...requiresScope("locks:acquire", "Leases over several names"),
+      request: { headers: idempotent, body: jsonBody(acquireSchemas.acquireAllBody) },
       responses: {
         204: { description: "The attempt was canceled." },
       },
@@ -111,9 +123,9 @@ export const lockRoutes = {
     "countDownLatch",
     "Count down a latch, or read it",
     {
-      ...needs("locks:acquire", "Latches"),
-      request: { params: name, body: body(holding.countDownBody) },
-      responses: { 200: json(holding.countDownAnswer, "The remaining count.") },
+      ...requiresScope("locks:acquire", "Latches"),
+      request: { params: nameParams, body: jsonBody(leaseSchemas.countDownBody) },
+      responses: { 200: jsonResponse(leaseSchemas.countDownResponse, "The remaining count.") },
     },
   ),
 } as const;

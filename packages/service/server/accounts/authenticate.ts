@@ -5,11 +5,11 @@ import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
 import type { Service } from "../instance/service.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, noToken, Problem } from "../problem.ts";
+import { invalidToken, missingToken, Problem } from "../problem.ts";
 import { looksLikeJwt, verifyJwt } from "./jwt.ts";
 import { lookUpKey } from "./key-cache.ts";
-import { type KeyRecord, keyIdIn } from "./key-records.ts";
-import { inTenant, TENANT_HEADER } from "./permissions.ts";
+import { type KeyRecord, parseKeyId } from "./key-records.ts";
+import { TENANT_HEADER, withTenant } from "./permissions.ts";
 
 /** No API key is this long, and HTTP servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;
@@ -28,15 +28,15 @@ const digests = /* @__PURE__ */ mapPerService<string>(1000);
 async function authenticate(service: Service, token: string): Promise<Principal> {
   if (token.length > MAX_TOKEN_LENGTH) throw invalidToken("The token is too long.");
   const { operatorKey = "" } = service.options;
-  const known = digests(service);
-  const operator = known.get(operatorKey) ?? (await sha256(operatorKey));
-  known.set(operatorKey, operator);
-  const digest = known.get(token) ?? (await sha256(token));
-  if (operatorKey !== "" && sameDigest(digest, operator)) return OPERATOR;
-  const id = keyIdIn(token);
+  const cache = digests(service);
+  const operatorDigest = cache.get(operatorKey) ?? (await sha256(operatorKey));
+  cache.set(operatorKey, operatorDigest);
+  const digest = cache.get(token) ?? (await sha256(token));
+  if (operatorKey !== "" && sameDigest(digest, operatorDigest)) return OPERATOR;
+  const id = parseKeyId(token);
   if (id !== undefined) {
-    const principal = withKey(await lookUpKey(service, id), digest);
-    known.set(token, digest);
+    const principal = principalFromKey(await lookUpKey(service, id), digest);
+    cache.set(token, digest);
     return principal;
   }
   if (looksLikeJwt(token)) return verifyJwt(service, token);
@@ -44,25 +44,25 @@ async function authenticate(service: Service, token: string): Promise<Principal>
 }
 
 /** Unknown, revoked, and incorrect keys get the same error, so callers can't distinguish them. */
-function withKey(record: KeyRecord | undefined, digest: string): Principal {
-  const same = sameDigest(digest, record?.sha256 ?? "0".repeat(64));
-  if (record === undefined || !same) throw invalidToken("The API key is not valid.");
+function principalFromKey(record: KeyRecord | undefined, digest: string): Principal {
+  const digestMatches = sameDigest(digest, record?.sha256 ?? "0".repeat(64));
+  if (record === undefined || !digestMatches) throw invalidToken("The API key is not valid.");
   const { id, label, tenant, scopes, prefixes, maxTtlMs, rateLimit, expiresAt } = record;
   if (expiresAt !== undefined && expiresAt <= Date.now()) throw invalidToken("The API key has expired.");
   return { id, via: "key", label, tenant, scopes, prefixes, maxTtlMs, rateLimit, expiresAt };
 }
 
 /** Accepts tokens only in the header (RFC 6750), because URLs end up in logs. */
-export const signedIn: MiddlewareHandler<ServiceEnv> = async (c, next) => {
+export const requireAuth: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   const { service } = c.var;
   const token = /^Bearer +([\x21-\x7e]+)$/i.exec(c.req.header("authorization") ?? "")?.[1];
-  if (token === undefined) throw noToken();
+  if (token === undefined) throw missingToken();
   const principal = await authenticate(service, token);
   c.set("principal", principal);
-  c.set("principal", inTenant(service, principal, c.req.header(TENANT_HEADER)));
-  const limits = await limitRate(c);
+  c.set("principal", withTenant(service, principal, c.req.header(TENANT_HEADER)));
+  const rateLimitHeaders = await enforceRateLimit(c);
   await next();
-  for (const [name, value] of Object.entries(limits)) c.res.headers.set(name, value);
+  for (const [name, value] of Object.entries(rateLimitHeaders)) c.res.headers.set(name, value);
 };
 
 /** Requests are allowed if the rate limiter takes longer than this. */
@@ -71,11 +71,11 @@ const TIMEOUT_MS = 1000;
  * How long a rate-limit rejection is cached. It's short because a sliding window frees capacity continuously, so the
  * caller may soon be under the limit again.
  */
-const BLOCKED_MS = 1000;
+const REJECTION_CACHE_MS = 1000;
 
 const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
 /** When each caller was last rejected and when its window resets, in ms since the epoch. */
-const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
+const rejections = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
 
 /**
  * Enforces the caller's rate limit. If the rate limiter's database doesn't respond, the request is allowed, because
@@ -84,38 +84,38 @@ const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonl
  *
  * @returns The draft-ietf-httpapi-ratelimit-headers headers, or none if there's no limit.
  */
-async function limitRate(c: ServiceContext): Promise<Record<string, string>> {
+async function enforceRateLimit(c: ServiceContext): Promise<Record<string, string>> {
   const { service, principal } = c.var;
   const { rateLimit, id } = principal;
   if (rateLimit === undefined) return {};
   const result = await checkRate(service, service.namespaceOf(principal), id, rateLimit);
   if (result === undefined) return {};
 
-  const resetS = Math.max(1, Math.ceil((result.reset - Date.now()) / 1000));
+  const resetSeconds = Math.max(1, Math.ceil((result.reset - Date.now()) / 1000));
   const headers = {
     "ratelimit-policy": `"key";q=${rateLimit.requests};w=${Math.ceil(rateLimit.windowMs / 1000)}`,
     // Draft 12 parameters first, then earlier drafts' parameters for older clients.
-    ratelimit: `"key";a=${result.remaining};w=${resetS};r=${result.remaining};t=${resetS}`,
+    ratelimit: `"key";a=${result.remaining};w=${resetSeconds};r=${result.remaining};t=${resetSeconds}`,
   };
   if (result.success) return headers;
   throw new Problem(
     "rate-limited",
     `This key is limited to ${rateLimit.requests} requests in ${rateLimit.windowMs} ms.`,
     {
-      headers: { ...headers, "retry-after": String(resetS) },
+      headers: { ...headers, "retry-after": String(resetSeconds) },
     },
   );
 }
 
-type Rate = NonNullable<Principal["rateLimit"]>;
+type RateLimitConfig = NonNullable<Principal["rateLimit"]>;
 
 /** Returns `undefined` if the database didn't respond. */
-async function checkRate(service: Service, namespace: string, id: string, rate: Rate) {
-  const blocked = refusals(service);
+async function checkRate(service: Service, namespace: string, id: string, rate: RateLimitConfig) {
+  const blocked = rejections(service);
   const callerKey = `${namespace} ${id}`;
-  const before = blocked.get(callerKey);
-  if (before && Date.now() < Math.min(before.since + BLOCKED_MS, before.reset))
-    return { success: false, remaining: 0, reset: before.reset };
+  const lastRejection = blocked.get(callerKey);
+  if (lastRejection && Date.now() < Math.min(lastRejection.since + REJECTION_CACHE_MS, lastRejection.reset))
+    return { success: false, remaining: 0, reset: lastRejection.reset };
   const limiter = limiterFor(service, namespace, rate);
   const result = await limiter.limit(id).catch(() => undefined);
   if (result === undefined || result.reason === "timeout") return undefined;
@@ -124,11 +124,11 @@ async function checkRate(service: Service, namespace: string, id: string, rate: 
 }
 
 /** The limiter's keys expire two windows and a second after the last request. */
-function limiterFor(service: Service, namespace: string, { requests, windowMs }: Rate): Ratelimit {
-  const known = limiters(service);
+function limiterFor(service: Service, namespace: string, { requests, windowMs }: RateLimitConfig): Ratelimit {
+  const cache = limiters(service);
   const key = `${namespace} ${requests} ${windowMs}`;
   const limiter =
-    known.get(key) ??
+    cache.get(key) ??
     new Ratelimit({
       redis: service.redis,
       limiter: Ratelimit.slidingWindow(requests, `${windowMs} ms`),
@@ -138,6 +138,6 @@ function limiterFor(service: Service, namespace: string, { requests, windowMs }:
       analytics: false,
       enableTelemetry: false,
     });
-  known.set(key, limiter);
+  cache.set(key, limiter);
   return limiter;
 }

@@ -1,26 +1,33 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { CreatedKey, Scope } from "../../protocol/index.ts";
-import { type Answer, type Caller, callerOf, expectProblem, OPERATOR, testService } from "../test-service.ts";
+import {
+  expectProblem,
+  OPERATOR_KEY,
+  type RecordingClient,
+  recordingClient,
+  type TestResponse,
+  testService,
+} from "../test-service.ts";
 
 const ALL: Scope[] = ["locks:acquire", "locks:read", "locks:admin"];
 
 const service = testService();
-let caller: Caller;
+let caller: RecordingClient;
 let acme: CreatedKey;
 let other: CreatedKey;
 beforeAll(async () => {
-  caller = callerOf(service.options());
+  caller = recordingClient(service.options());
   acme = await caller.newKey({ scopes: ALL, tenant: "acme" });
   other = await caller.newKey({ scopes: ALL, tenant: "other" });
 });
 
-const acquire = (token: string, name: string, body: object = {}, headers = {}): Promise<Answer> =>
+const acquire = (token: string, name: string, body: object = {}, headers = {}): Promise<TestResponse> =>
   caller.call("POST", `/v1/locks/${encodeURIComponent(name)}/acquire`, {
     token,
     body: { waitMs: 0, ...body },
     headers,
   });
-const inspect = (token: string, name: string): Promise<Answer> =>
+const inspect = (token: string, name: string): Promise<TestResponse> =>
   caller.call("GET", `/v1/locks/${encodeURIComponent(name)}`, { token });
 const leaseOf = async (token: string, name: string, body = {}) => {
   const answer = await acquire(token, name, body);
@@ -57,7 +64,7 @@ describe("tenant isolation", () => {
     await leaseOf(acme.key, "of-acme");
     const seen = await caller.call("GET", "/v1/locks/of-acme", { headers });
     expect(seen.json.held).toBe(true);
-    expect((await inspect(OPERATOR, "of-acme")).json.held).toBe(false);
+    expect((await inspect(OPERATOR_KEY, "of-acme")).json.held).toBe(false);
     // The response is the same whether the tenant exists or not.
     const answers = await Promise.all(
       ["acme", "nowhere", "../acme", "ACME", "acme.other", ""].map((tenant) =>
@@ -80,7 +87,7 @@ describe("tenant isolation", () => {
     const { fence } = await leaseOf(acme.key, "x");
     for (const name of [".acme:{x}", "}.acme:{x", "../acme:{x}", ":{x}", "x}:queue", "svc:keys"]) {
       await leaseOf(other.key, name);
-      await leaseOf(OPERATOR, name);
+      await leaseOf(OPERATOR_KEY, name);
     }
     expect((await inspect(acme.key, "x")).json).toMatchObject({ lastFence: fence, waiting: 0 });
     expect((await caller.call("GET", "/v1/me", { token: acme.key })).status).toBe(200);
@@ -124,11 +131,11 @@ describe("attempt ID isolation between API keys", () => {
   });
 
   test("an API key cannot get the operator's lease by reusing its attempt ID", async () => {
-    const lease = await leaseOf(OPERATOR, "of-operator", { attemptId });
+    const lease = await leaseOf(OPERATOR_KEY, "of-operator", { attemptId });
     const own = await caller.newKey({ scopes: ALL });
     for (const body of [{ attemptId }, { owner: attemptId }, { owner: attemptId, attemptId }])
       expectProblem(await acquire(own.key, "of-operator", body), 409, "held");
-    expect((await leaseOf(OPERATOR, "of-operator", { attemptId })).owner).toBe(lease.owner);
+    expect((await leaseOf(OPERATOR_KEY, "of-operator", { attemptId })).owner).toBe(lease.owner);
   });
 
   test("another API key can release a lease if given its attempt ID and owner token", async () => {
@@ -157,7 +164,7 @@ describe("an API key restricted to name prefixes", () => {
   test("is also restricted in request bodies, latches, latch channels, and lock lists", async () => {
     const { key } = await caller.newKey({ scopes: ALL, prefixes: ["web:", "shop:"] });
     const post = (path: string, body: object) => caller.call("POST", path, { token: key, body });
-    for (const name of ["web:a", "shop:b", "api:c"]) await leaseOf(OPERATOR, name);
+    for (const name of ["web:a", "shop:b", "api:c"]) await leaseOf(OPERATOR_KEY, name);
     const rights = { owner: "some-owner", attemptId: "some-attempt" };
     for (const answer of [
       await post("/v1/leases/acquire", { names: ["web:1", "api:1"], waitMs: 0 }),
@@ -182,5 +189,5 @@ describe("an API key restricted to name prefixes", () => {
 });
 
 test("no response, event, or log from the tests in this file contains a secret", () => {
-  caller.expectUntold(OPERATOR, acme.key.slice(16), other.key.slice(16), "local-token");
+  caller.expectNoLeaks(OPERATOR_KEY, acme.key.slice(16), other.key.slice(16), "local-token");
 });

@@ -3,7 +3,7 @@ import { lockName, prefix } from "../../protocol/index.ts";
 import type { CheckedIssuer } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
 import { Problem } from "../problem.ts";
-import { commonPrefix, mayPrefix } from "./permissions.ts";
+import { canAccessPrefix, intersectPrefixes } from "./permissions.ts";
 
 const MAX_PREFIXES = 20;
 const MAX_NAMES = 100;
@@ -19,41 +19,53 @@ export function readAllowedNames(
   { holdfast_prefixes: prefixes, holdfast_names: names }: JWTPayload,
   subject: string,
 ): Pick<Principal, "prefixes" | "names"> {
-  const max = issuer.prefixes?.map((template) => filled(template, subject));
-  if (names === undefined) return { prefixes: readPrefixes(prefixes === undefined ? max : prefixes, max) };
+  const issuerPrefixes = issuer.prefixes?.map((template) => expandTemplate(template, subject));
+  if (names === undefined)
+    return { prefixes: readPrefixes(prefixes === undefined ? issuerPrefixes : prefixes, issuerPrefixes) };
   const hasNoPrefixes = prefixes === undefined || (Array.isArray(prefixes) && prefixes.length === 0);
-  return { prefixes: hasNoPrefixes ? [] : readPrefixes(prefixes, max), names: readNames(names, max) };
+  return {
+    prefixes: hasNoPrefixes ? [] : readPrefixes(prefixes, issuerPrefixes),
+    names: readNames(names, issuerPrefixes),
+  };
 }
 
-function readPrefixes(claimed: unknown, max: readonly string[] | undefined): readonly string[] {
+function readPrefixes(claimed: unknown, issuerPrefixes: readonly string[] | undefined): readonly string[] {
   const list = Array.isArray(claimed) ? claimed : [];
-  if (list.length === 0 || list.length > MAX_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
+  if (
+    list.length === 0 ||
+    list.length > MAX_PREFIXES ||
+    !list.every((item) => prefix.safeParse(item).success)
+  )
     throw new Problem("forbidden", "The token's holdfast_prefixes claim must be a list of 1 to 20 prefixes.");
-  if (max === undefined || claimed === max) return list;
-  const counting = new Set(list.flatMap((one) => max.flatMap((other) => commonPrefix(one, other))));
-  if (counting.size === 0)
+  if (issuerPrefixes === undefined || claimed === issuerPrefixes) return list;
+  const effectivePrefixes = new Set(
+    list.flatMap((claimedPrefix) =>
+      issuerPrefixes.flatMap((issuerPrefix) => intersectPrefixes(claimedPrefix, issuerPrefix)),
+    ),
+  );
+  if (effectivePrefixes.size === 0)
     throw new Problem(
       "forbidden",
       "The token's issuer is not allowed to grant any of the prefixes in the holdfast_prefixes claim.",
     );
-  return [...counting];
+  return [...effectivePrefixes];
 }
 
 /** The list can be empty, such as for a user with no documents yet. */
-function readNames(claimed: unknown, max: readonly string[] = [""]): readonly string[] {
-  const isName = (it: unknown) => lockName.safeParse(it).success;
+function readNames(claimed: unknown, issuerPrefixes: readonly string[] = [""]): readonly string[] {
+  const isName = (item: unknown) => lockName.safeParse(item).success;
   if (!Array.isArray(claimed) || claimed.length > MAX_NAMES || !claimed.every(isName))
     throw new Problem(
       "forbidden",
       `The token's holdfast_names claim must be a list of at most ${MAX_NAMES} lock names.`,
     );
-  return claimed.filter((name) => mayPrefix({ prefixes: max }, name));
+  return claimed.filter((name) => canAccessPrefix({ prefixes: issuerPrefixes }, name));
 }
 
 /**
  * Replaces `{sub}` with the percent-encoded subject. An encoded subject can't contain the delimiter that follows
  * `{sub}`, so two users' prefixes never overlap.
  */
-function filled(template: string, subject: string): string {
+function expandTemplate(template: string, subject: string): string {
   return template.replaceAll("{sub}", () => encodeURIComponent(subject));
 }

@@ -31,7 +31,7 @@ export function looksLikeJwt(text: string): boolean {
 
 /** The token can only select a configured issuer and one of its keys. It never supplies an algorithm, key, or URL. */
 export async function verifyJwt(service: Service, token: string): Promise<Principal> {
-  const verifier = getVerifiers(service).get(issuerIn(token) ?? "");
+  const verifier = getVerifiers(service).get(readUnverifiedIssuer(token) ?? "");
   if (verifier === undefined) throw invalidToken("The token's issuer is unknown.");
   const { issuer, keys } = verifier;
   try {
@@ -61,10 +61,10 @@ async function verifyPayload(
     for await (const key of error) {
       try {
         return (await jwtVerify(token, key, options)).payload;
-      } catch (refused) {
+      } catch (keyError) {
         // Try the next key only if the signature didn't match. Other errors mean this key matched but the claims are
         // invalid.
-        if (!(refused instanceof errors.JWSSignatureVerificationFailed)) throw refused;
+        if (!(keyError instanceof errors.JWSSignatureVerificationFailed)) throw keyError;
       }
     }
     throw new errors.JWSSignatureVerificationFailed();
@@ -72,7 +72,7 @@ async function verifyPayload(
 }
 
 /** The issuer is unverified, so use it only to select keys. */
-function issuerIn(token: string): string | undefined {
+function readUnverifiedIssuer(token: string): string | undefined {
   try {
     return decodeJwt(token).iss;
   } catch {
@@ -97,7 +97,7 @@ function toProblem(error: unknown): Problem {
   return invalidToken("The token is not valid.");
 }
 
-const PAUSE_MS = 5000;
+const BACKOFF_MS = 5000;
 const TIMEOUT_MS = 3000;
 
 /** The issuer's keys couldn't be fetched, so the token may still be valid. The message gives the cause. */
@@ -118,13 +118,13 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
     timeoutDuration: TIMEOUT_MS,
     cooldownDuration: 30_000,
     cacheMaxAge: 600_000,
-    [customFetch]: pausingFetch(),
+    [customFetch]: createFetchWithBackoff(),
   });
   return async (header, token) => {
     try {
       return await keys(header, token);
     } catch (error) {
-      if (isAboutToken(error) || error instanceof KeysUnavailable) throw error;
+      if (isTokenError(error) || error instanceof KeysUnavailable) throw error;
       const explanation = safeErrorMessage((error as Error).message, [url.href]);
       throw new KeysUnavailable(withExplanation("the request failed", explanation), { cause: error });
     }
@@ -135,27 +135,27 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
  * Returns a `fetch` that backs off after a failure. jose's cooldown only follows successful fetches, so a burst of
  * tokens would flood a failing server.
  */
-function pausingFetch(): (url: string, options: RequestInit) => Promise<Response> {
-  let closedUntil = 0;
+function createFetchWithBackoff(): (url: string, options: RequestInit) => Promise<Response> {
+  let backoffUntil = 0;
   let reason = "";
   return async (url, options) => {
-    if (Date.now() < closedUntil) throw new KeysUnavailable(reason);
+    if (Date.now() < backoffUntil) throw new KeysUnavailable(reason);
     try {
       const response = await fetch(url, options);
       if (response.status === 200) return response;
       // Start the backoff before reading the body, which can be slow.
-      closedUntil = Date.now() + PAUSE_MS;
+      backoffUntil = Date.now() + BACKOFF_MS;
       reason = `HTTP ${response.status}`;
       reason = await describeResponse(response);
     } catch (error) {
-      closedUntil = Date.now() + PAUSE_MS;
+      backoffUntil = Date.now() + BACKOFF_MS;
       reason = describeFetchError(error, url);
     }
     throw new KeysUnavailable(reason);
   };
 }
 
-function isAboutToken(error: unknown): boolean {
+function isTokenError(error: unknown): boolean {
   return (
     error instanceof errors.JWKSNoMatchingKey ||
     error instanceof errors.JWKSMultipleMatchingKeys ||
@@ -163,7 +163,7 @@ function isAboutToken(error: unknown): boolean {
   );
 }
 
-const MAX_SUBJECT = 255;
+const MAX_SUBJECT_LENGTH = 255;
 
 /** @throws Problem `forbidden` if the token is valid but grants no permissions here. */
 function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
@@ -183,7 +183,7 @@ function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
 }
 
 function readSubject({ sub }: JWTPayload): string {
-  if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
+  if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT_LENGTH || /[\p{Cc}\p{Cs}]/u.test(sub))
     throw new Problem(
       "forbidden",
       "The token's sub claim must be a string of 1 to 255 printable characters.",
@@ -193,8 +193,8 @@ function readSubject({ sub }: JWTPayload): string {
 
 function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefined {
   if (issuer.tenantClaim === undefined) return issuer.tenant;
-  const named = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
-  const tenant = issuer.tenants?.find((allowed) => allowed === named);
+  const claimedTenant = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
+  const tenant = issuer.tenants?.find((allowed) => allowed === claimedTenant);
   if (tenant === undefined)
     throw new Problem("forbidden", "The token's tenant claim is missing or not allowed.");
   return tenant;
@@ -202,12 +202,12 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
 
 /** Reads the `scopes` array or space-separated `scope` string (RFC 8693 §4.2). Ignores other services' scopes. */
 function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
-  const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
-  const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));
-  if (counting.length === 0)
+  const claimedScopes = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
+  const effectiveScopes = issuer.scopes.filter((allowed) => claimedScopes.includes(allowed));
+  if (effectiveScopes.length === 0)
     throw new Problem(
       "forbidden",
       "The token needs a scope that this service accepts, such as locks:acquire.",
     );
-  return counting;
+  return effectiveScopes;
 }

@@ -6,20 +6,20 @@ import { findKey, type KeyRecord } from "./key-records.ts";
 
 /** Caches API keys so most requests skip the lookup. Requests share cached data, but never an in-flight read. */
 
-const MAX_COUNT = 1000;
+const MAX_ENTRIES = 1000;
 /** Unknown IDs are only cached briefly, because the key may have just been created. */
-const MAX_MISS_MS = 5000;
+const MAX_MISS_TTL_MS = 5000;
 /** Each isolate allows `BURST` unknown-ID lookups, then one more every `REFILL_MS`. */
 const BURST = 50;
 const REFILL_MS = 100;
 
 const getCache = /* @__PURE__ */ perService(() => ({
-  known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_COUNT),
-  missing: new BoundedMap<string, number>(MAX_COUNT),
+  known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_ENTRIES),
+  missing: new BoundedMap<string, number>(MAX_ENTRIES),
   /** When the leaky bucket will be empty. See `charge`. */
-  paidAt: 0,
+  bucketEmptyAt: 0,
   /** Counts revocations in this isolate. If it changes during a lookup, the result may be stale and isn't cached. */
-  revoked: 0,
+  revocationCount: 0,
 }));
 
 /**
@@ -31,12 +31,12 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   const { keyCacheMs } = service.options;
   const cache = getCache(service);
   const now = Date.now();
-  const seen = cache.known.get(id);
-  if (seen && now < seen.until) return seen.record;
+  const cached = cache.known.get(id);
+  if (cached && now < cached.until) return cached.record;
   if (now < (cache.missing.get(id) ?? 0)) return undefined;
 
-  const refund = seen ? () => {} : charge(cache, now);
-  const { revoked } = cache;
+  const refund = cached ? () => {} : chargeLookup(cache, now);
+  const { revocationCount } = cache;
   const record = await findKey(service, id).catch((error) => {
     // The key exists, although this version can't read it, so don't count the lookup against the unknown-ID limit.
     if (error instanceof Problem && error.code === "newer-format") refund();
@@ -44,32 +44,33 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   });
   if (record) {
     refund();
-    if (revoked === cache.revoked) cache.known.set(id, { record, until: Date.now() + keyCacheMs });
+    if (revocationCount === cache.revocationCount)
+      cache.known.set(id, { record, until: Date.now() + keyCacheMs });
   } else {
     cache.known.delete(id);
-    cache.missing.set(id, Date.now() + Math.min(keyCacheMs, MAX_MISS_MS));
+    cache.missing.set(id, Date.now() + Math.min(keyCacheMs, MAX_MISS_TTL_MS));
   }
   return record;
 }
 
 /** Evicts a key from this isolate immediately. Other isolates accept it until their caches expire. */
-export function forgetKey(service: Service, id: string): void {
+export function evictKey(service: Service, id: string): void {
   const cache = getCache(service);
-  cache.revoked++;
+  cache.revocationCount++;
   cache.known.delete(id);
-  cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_MS));
+  cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_TTL_MS));
 }
 
 /**
  * Counts a lookup against the limit on unknown IDs, which is a leaky bucket. Returns a function that refunds the
  * lookup. Call that function if the key turns out to exist.
  */
-function charge(cache: { paidAt: number }, now: number): () => void {
-  const paidAt = Math.max(cache.paidAt, now);
-  if (paidAt - now >= BURST * REFILL_MS)
+function chargeLookup(cache: { bucketEmptyAt: number }, now: number): () => void {
+  const bucketEmptyAt = Math.max(cache.bucketEmptyAt, now);
+  if (bucketEmptyAt - now >= BURST * REFILL_MS)
     throw new Problem("rate-limited", "Too many requests with unknown API keys.");
-  cache.paidAt = paidAt + REFILL_MS;
+  cache.bucketEmptyAt = bucketEmptyAt + REFILL_MS;
   return () => {
-    cache.paidAt -= REFILL_MS;
+    cache.bucketEmptyAt -= REFILL_MS;
   };
 }

@@ -1,7 +1,7 @@
 import { z } from "@hono/zod-openapi";
 import { type KeyInfo, keyInfo, type Scope } from "../../protocol/index.ts";
 import { randomToken } from "../digest.ts";
-import { awaitReply, newerFormat, parseStored, QueuedReply } from "../instance/database.ts";
+import { awaitReply, newerFormatProblem, parseStored, QueuedReply } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 
 /** Contains the key's SHA-256 hash, never the key itself. */
@@ -20,22 +20,22 @@ const keyRecord = keyInfo.omit({ shown: true }).extend({
 
 /** @throws Problem `newer-format` if only a newer version can check the key. */
 export async function findKey(service: Service, id: string): Promise<KeyRecord | undefined> {
-  const record = parse(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
-  if (record === "newer") throw newerFormat("this API key");
+  const record = parseRecord(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
+  if (record === "newer") throw newerFormatProblem("this API key");
   // The service stores each record under its own ID, so treat a record with a different ID as missing.
   return record?.id === id ? record : undefined;
 }
 
 /** Uses a per-tenant index so the cost doesn't depend on other tenants. Omits keys in a newer format. */
-export async function keysOfTenant(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
+export async function listTenantKeys(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
   const ids = (await awaitReply(service.redis.smembers(indexKey(service, tenant)))) as string[];
   if (ids.length === 0) return [];
-  const texts: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
-  return recordsIn(texts).filter((record) => record.tenant === tenant);
+  const values: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
+  return parseRecords(values).filter((record) => record.tenant === tenant);
 }
 
-export async function keysOfAll(service: Service): Promise<KeyRecord[]> {
-  return recordsIn(await awaitReply(service.redis.hvals(recordsKey(service))));
+export async function listAllKeys(service: Service): Promise<KeyRecord[]> {
+  return parseRecords(await awaitReply(service.redis.hvals(recordsKey(service))));
 }
 
 /**
@@ -48,14 +48,14 @@ export async function keysOfAll(service: Service): Promise<KeyRecord[]> {
  *       2  the record, as JSON
  * reply 1
  */
-const PUT = `
+const PUT_KEY_SCRIPT = `
 redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
 redis.call('SADD', KEYS[2], ARGV[1])
 return 1`;
 
 export async function putKey(service: Service, record: KeyRecord): Promise<void> {
   const keys = [recordsKey(service), indexKey(service, record.tenant)];
-  await write(() => service.redis.eval(PUT, keys, [record.id, JSON.stringify(record)]));
+  await writeWithRetry(() => service.redis.eval(PUT_KEY_SCRIPT, keys, [record.id, JSON.stringify(record)]));
 }
 
 export async function removeKeys(
@@ -65,18 +65,18 @@ export async function removeKeys(
 ): Promise<void> {
   // Use a pipeline, because a database that's full rejects transactions. That's safe because the first command alone
   // revokes the keys. The rest only clean up.
-  await write(() =>
+  await writeWithRetry(() =>
     service.redis
       .pipeline()
       .hdel(recordsKey(service), ...ids)
       .srem(indexKey(service, tenant), ...ids)
-      .hdel(usesKey(service), ...ids)
+      .hdel(lastUsedKey(service), ...ids)
       .exec(),
   );
 }
 
 /** Sends an idempotent write, and sends it again if a `QUEUED` reply leaves it unknown whether it ran. */
-async function write(send: () => Promise<unknown>): Promise<void> {
+async function writeWithRetry(send: () => Promise<unknown>): Promise<void> {
   await awaitReply(send().catch((error) => (error instanceof QueuedReply ? send() : Promise.reject(error))));
 }
 
@@ -89,13 +89,13 @@ function indexKey(service: Service, tenant: string | undefined): string {
   return `${service.namespaceOf({ tenant })}:svc:key-ids`;
 }
 
-function recordsIn(texts: unknown): KeyRecord[] {
-  const records = Array.isArray(texts) ? texts.map(parse) : [];
+function parseRecords(values: unknown): KeyRecord[] {
+  const records = Array.isArray(values) ? values.map(parseRecord) : [];
   return records.filter((record) => record !== undefined && record !== "newer");
 }
 
 /** Returns `undefined` for data that this service did not write. */
-function parse(text: unknown): KeyRecord | "newer" | undefined {
+function parseRecord(text: unknown): KeyRecord | "newer" | undefined {
   const stored = parseStored(text);
   return stored === "newer" ? stored : keyRecord.safeParse(stored).data;
 }
@@ -104,7 +104,7 @@ function parse(text: unknown): KeyRecord | "newer" | undefined {
  * An API key is `hf_<id>_<secret>`. The ID locates the record and isn't secret. The secret authenticates the caller.
  */
 
-const KEY = /^hf_([0-9A-Za-z]{12})_[\w-]{32}$/;
+const API_KEY_PATTERN = /^hf_([0-9A-Za-z]{12})_[\w-]{32}$/;
 
 /** The secret has 192 random bits. */
 export function newKey(): { readonly id: string; readonly key: string } {
@@ -114,10 +114,10 @@ export function newKey(): { readonly id: string; readonly key: string } {
 }
 
 /** Returns the ID if the string is formatted like a key. Doesn't verify the key. */
-export function keyIdIn(text: string): string | undefined {
-  return KEY.exec(text)?.[1];
+export function parseKeyId(text: string): string | undefined {
+  return API_KEY_PATTERN.exec(text)?.[1];
 }
 
-export function usesKey({ options }: Service): string {
+export function lastUsedKey({ options }: Service): string {
   return `${options.namespace}:svc:key-uses`;
 }

@@ -7,23 +7,28 @@ import { tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 import { invalidToken, Problem, unprocessable } from "../problem.ts";
 import { audit } from "./audit.ts";
-import { forgetKey } from "./key-cache.ts";
+import { evictKey } from "./key-cache.ts";
 import {
   findKey,
   type KeyRecord,
-  keysOfAll,
-  keysOfTenant,
+  listAllKeys,
+  listTenantKeys,
   newKey,
   putKey,
   removeKeys,
 } from "./key-records.ts";
-import { lastUses } from "./last-used.ts";
-import { checkTenantFits, findMissingRight, foreignTenant, grantable } from "./permissions.ts";
+import { readLastUsedTimes } from "./last-used.ts";
+import {
+  checkTenantLength,
+  findMissingPermission,
+  resolveKeyPermissions,
+  tenantForbidden,
+} from "./permissions.ts";
 
 /** Per-tenant limit, so no tenant can fill the shared database. */
 const MAX_KEYS = 1000;
 /** How long an expired key stays in the list. */
-const LISTED_MS = 30 * 86_400_000;
+const EXPIRED_KEY_RETENTION_MS = 30 * 86_400_000;
 
 export function me(c: ServiceContext): Response {
   const { expiresAt: _, user: _user, scopes, prefixes, names, ...others } = c.get("principal");
@@ -39,62 +44,62 @@ export function me(c: ServiceContext): Response {
 
 export const createKey: Handler<"createKey"> = async (c, { body }) => {
   const { service, principal } = c.var;
-  await checkCallerAgain(c);
-  const tenant = tenantFor(c, body.tenant);
-  const rights = grantable(principal, body);
-  if (rights.expiresAt !== undefined && rights.expiresAt <= Date.now())
+  await revalidateCaller(c);
+  const tenant = resolveTenant(c, body.tenant);
+  const permissions = resolveKeyPermissions(principal, body);
+  if (permissions.expiresAt !== undefined && permissions.expiresAt <= Date.now())
     throw unprocessable([{ field: "expiresAt", detail: "must be in the future." }]);
-  await makeRoom(c, tenant);
+  await pruneAndCheckKeyLimit(c, tenant);
 
   const { id, key } = newKey();
   const record: KeyRecord = {
     id,
     label: body.label,
     tenant,
-    ...rights,
+    ...permissions,
     createdAt: Date.now(),
     createdBy: principal.id,
     sha256: await sha256(key),
   };
   await putKey(service, record);
-  const reason = `${body.label}: ${rights.scopes.join(" ")}`;
+  const reason = `${body.label}: ${permissions.scopes.join(" ")}`;
   audit(c, { action: "key-created", target: id, reason }, tenant);
   return c.json<CreatedKey, 201>({ ...toKeyInfo(record), key }, 201);
 };
 
 export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => {
   const { service, principal } = c.var;
-  await checkCallerAgain(c);
+  await revalidateCaller(c);
   const record = await findKey(service, id);
   // A missing key could still be cached, because an earlier request may have deleted it but never received the
   // database's reply.
-  if (record === undefined) forgetKey(service, id);
+  if (record === undefined) evictKey(service, id);
   if (record === undefined || !canManage(principal, record))
     throw new Problem("not-found", "There is no API key with this ID.");
   try {
     await removeKeys(service, record.tenant, [id]);
   } finally {
-    forgetKey(service, id);
+    evictKey(service, id);
   }
   audit(c, { action: "key-revoked", target: id, reason: record.label }, record.tenant);
   return c.body(null, 204);
 };
 
 /** Bypasses the cache so a recently revoked key can't create or revoke other keys. */
-async function checkCallerAgain({ var: { service, principal } }: ServiceContext): Promise<void> {
+async function revalidateCaller({ var: { service, principal } }: ServiceContext): Promise<void> {
   if (principal.via !== "key" || (await findKey(service, principal.id)) !== undefined) return;
-  forgetKey(service, principal.id);
+  evictKey(service, principal.id);
   throw invalidToken("The API key is not valid.");
 }
 
-function tenantFor(c: ServiceContext, named: string | undefined): string | undefined {
+function resolveTenant(c: ServiceContext, requestedTenant: string | undefined): string | undefined {
   const { service, principal } = c.var;
-  if (named === undefined || named === principal.tenant) return principal.tenant;
-  if (principal.via !== "operator") throw foreignTenant();
+  if (requestedTenant === undefined || requestedTenant === principal.tenant) return principal.tenant;
+  if (principal.via !== "operator") throw tenantForbidden();
   if (principal.tenant !== undefined)
     throw unprocessable([{ field: "tenant", detail: "does not match the Holdfast-Tenant header." }]);
-  checkTenantFits(service, named, "tenant");
-  return named;
+  checkTenantLength(service, requestedTenant, "tenant");
+  return requestedTenant;
 }
 
 /**
@@ -105,20 +110,23 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
 function canManage(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
   const manager = principal.via === "jwt" ? { ...principal, expiresAt: undefined } : principal;
-  return principal.tenant === record.tenant && findMissingRight(manager, record) === undefined;
+  return principal.tenant === record.tenant && findMissingPermission(manager, record) === undefined;
 }
 
-async function makeRoom({ var: { service } }: ServiceContext, tenant: string | undefined): Promise<void> {
-  const records = await keysOfTenant(service, tenant);
-  const old = Date.now() - LISTED_MS;
-  const ended = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < old);
-  if (ended.length > 0)
+async function pruneAndCheckKeyLimit(
+  { var: { service } }: ServiceContext,
+  tenant: string | undefined,
+): Promise<void> {
+  const records = await listTenantKeys(service, tenant);
+  const cutoff = Date.now() - EXPIRED_KEY_RETENTION_MS;
+  const expired = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < cutoff);
+  if (expired.length > 0)
     await removeKeys(
       service,
       tenant,
-      ended.map(({ id }) => id),
+      expired.map(({ id }) => id),
     );
-  if (records.length - ended.length >= MAX_KEYS)
+  if (records.length - expired.length >= MAX_KEYS)
     throw new Problem("forbidden", `The limit of ${MAX_KEYS} keys has been reached. Revoke unused keys.`);
 }
 
@@ -126,40 +134,40 @@ function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
   return { ...record, shown: `hf_${record.id}_…` };
 }
 
-const FEW = 1000;
-const FRESH_MS = 5000;
+const CACHE_MIN_KEYS = 1000;
+const CACHE_TTL_MS = 5000;
 
 const allKeys = /* @__PURE__ */ cached(
   async ({ service, tenant }) => {
-    return tenant === undefined ? keysOfAll(service) : keysOfTenant(service, tenant);
+    return tenant === undefined ? listAllKeys(service) : listTenantKeys(service, tenant);
   },
-  (records) => (records.length > FEW ? FRESH_MS : 0),
+  (records) => (records.length > CACHE_MIN_KEYS ? CACHE_TTL_MS : 0),
 );
 
 /** `GET /v1/keys`. The first page has the newest keys, but each page is sorted oldest first. */
 export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cursor = "0", limit } }) => {
   const { service, principal } = c.var;
-  const after = Number(cursor);
-  if (!Number.isSafeInteger(after))
+  const offset = Number(cursor);
+  if (!Number.isSafeInteger(offset))
     throw unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
   // Without a tenant, `allKeys` returns every tenant's keys, which only the operator may see. Other callers without a
   // tenant only get the keys that have no tenant.
   const context = tenantContext(c);
-  const mine = principal.via === "operator" || principal.tenant !== undefined;
-  const all = mine ? await allKeys(context) : await keysOfTenant(service, undefined);
-  const text = contains.toLowerCase();
-  const found = all.filter(
+  const canUseAllKeys = principal.via === "operator" || principal.tenant !== undefined;
+  const records = canUseAllKeys ? await allKeys(context) : await listTenantKeys(service, undefined);
+  const searchText = contains.toLowerCase();
+  const matches = records.filter(
     (record) =>
       canManage(principal, record) &&
-      (text === "" || record.label.toLowerCase().includes(text) || record.id.includes(contains)),
+      (searchText === "" || record.label.toLowerCase().includes(searchText) || record.id.includes(contains)),
   );
-  found.sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
-  const end = Math.max(0, found.length - after);
-  const page = found.slice(Math.max(0, end - limit), end);
-  const uses = await lastUses(
+  matches.sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
+  const end = Math.max(0, matches.length - offset);
+  const page = matches.slice(Math.max(0, end - limit), end);
+  const lastUsedTimes = await readLastUsedTimes(
     service,
     page.map(({ id }) => id),
   );
-  const keys = page.map((record) => ({ ...toKeyInfo(record), lastUsedAt: uses.get(record.id) }));
-  return c.json({ keys, total: found.length, cursor: end > limit ? String(after + limit) : undefined });
+  const keys = page.map((record) => ({ ...toKeyInfo(record), lastUsedAt: lastUsedTimes.get(record.id) }));
+  return c.json({ keys, total: matches.length, cursor: end > limit ? String(offset + limit) : undefined });
 };

@@ -1,23 +1,23 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import type { KeyInfo } from "../../protocol/index.ts";
 import {
-  type Caller,
-  callerOf,
   expectProblem,
-  INVALID_TOKEN,
+  INVALID_TOKEN_CHALLENGE,
   lockApp,
-  OPERATOR,
+  OPERATOR_KEY,
+  type RecordingClient,
+  recordingClient,
   testService,
 } from "../test-service.ts";
 
 const service = testService();
 afterEach(() => vi.restoreAllMocks());
-const inspect = (caller: Caller, name: string, token: string | null) =>
+const inspect = (caller: RecordingClient, name: string, token: string | null) =>
   caller.call("GET", `/v1/locks/${name}`, { token });
 
 test("an API key grants only its scopes and prefixes, and its secret is returned only on creation", async () => {
   const options = service.options();
-  const caller = callerOf(options);
+  const caller = recordingClient(options);
   const made = await caller.newKey({
     label: "web",
     scopes: ["locks:read"],
@@ -49,7 +49,7 @@ test("an API key grants only its scopes and prefixes, and its secret is returned
   const { keys } = (await caller.call("GET", "/v1/keys")).json;
   const { key: _, ...info } = made;
   expect(keys).toEqual([{ ...info, lastUsedAt: expect.any(Number) }]);
-  caller.expectUntold(token, token.slice(16), OPERATOR);
+  caller.expectNoLeaks(token, token.slice(16), OPERATOR_KEY);
   for (const command of ["hvals", "hkeys"] as const)
     expect(
       JSON.stringify(await service.gateway.command(command, `${options.namespace}:svc:keys`)),
@@ -57,7 +57,7 @@ test("an API key grants only its scopes and prefixes, and its secret is returned
 });
 
 test("an invalid API key gets the same 401 response regardless of which part is wrong", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   const { key } = await caller.newKey();
   const other = await caller.newKey();
   const wrong = [
@@ -69,14 +69,14 @@ test("an invalid API key gets the same 401 response regardless of which part is 
     `hf_000000000000_${key.slice(16)}`,
     `hf_..%2F..%2Fetc_${key.slice(16)}`,
     key.slice(16),
-    OPERATOR.slice(0, -1),
+    OPERATOR_KEY.slice(0, -1),
     "undefined",
     "x".repeat(9000),
   ];
   const texts = new Set<string>();
   for (const token of wrong) {
     const answer = await inspect(caller, "a", token);
-    expectProblem(answer, 401, "unauthorized", INVALID_TOKEN);
+    expectProblem(answer, 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
     if (token.length < 9000) texts.add(answer.text);
   }
   expect(texts.size).toBe(1);
@@ -103,18 +103,18 @@ test("an invalid API key gets the same 401 response regardless of which part is 
     expectProblem(await caller.call("POST", path, { token: null, body: "{" }), 401, "unauthorized");
   const headers = { authorization: `bearer  ${key}` };
   expect((await caller.call("GET", "/v1/me", { token: null, headers })).status).toBe(200);
-  caller.expectUntold(key.slice(16), other.key.slice(16));
+  caller.expectNoLeaks(key.slice(16), other.key.slice(16));
 });
 
 test("a revoked API key is rejected immediately by the revoking instance, and by others after keyCacheMs", async () => {
   const shared = { ...service.options(), keyCacheMs: 300 };
-  const here = callerOf(shared);
-  const elsewhere = callerOf({ ...shared, allowedOrigins: ["https://another-isolate.example"] });
+  const here = recordingClient(shared);
+  const elsewhere = recordingClient({ ...shared, allowedOrigins: ["https://another-isolate.example"] });
   const { id, key } = await here.newKey();
   for (const caller of [here, elsewhere]) expect((await inspect(caller, "a", key)).status).toBe(200);
 
   expect((await here.call("DELETE", `/v1/keys/${id}`)).status).toBe(204);
-  expectProblem(await inspect(here, "a", key), 401, "unauthorized", INVALID_TOKEN);
+  expectProblem(await inspect(here, "a", key), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   await vi.waitFor(async () => expect((await inspect(elsewhere, "a", key)).status).toBe(401), 5000);
   expectProblem(await here.call("DELETE", `/v1/keys/${id}`), 404, "not-found");
   expectProblem(await here.call("DELETE", "/v1/keys/..%2Fx"), 422, "invalid-argument");
@@ -122,7 +122,7 @@ test("a revoked API key is rejected immediately by the revoking instance, and by
 
 test("an API key is rejected once it expires and deleted a month later, and a past expiresAt is invalid", async () => {
   const options = service.options();
-  const caller = callerOf(options);
+  const caller = recordingClient(options);
   const { key } = await caller.newKey({ expiresAt: Date.now() + 60_000 });
   expect((await inspect(caller, "a", key)).status).toBe(200);
   vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 60_000 });
@@ -137,7 +137,7 @@ test("an API key is rejected once it expires and deleted a month later, and a pa
 });
 
 test("an API key cannot create a key with more permissions than its own", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   const expiresAt = Date.now() + 3_600_000;
   const { key: token } = await caller.newKey({
     scopes: ["locks:acquire", "locks:admin"],
@@ -176,7 +176,7 @@ test("an API key cannot create a key with more permissions than its own", async 
 });
 
 test("an API key with locks:admin can list and revoke only keys with no more permissions than its own", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   const admin = { scopes: ["locks:acquire", "locks:read", "locks:admin"] as const };
   const [acme, web, other, own] = [
     await caller.newKey({ ...admin, scopes: [...admin.scopes], tenant: "acme" }),
@@ -188,8 +188,8 @@ test("an API key with locks:admin can list and revoke only keys with no more per
     (await caller.call("GET", "/v1/keys", { token, headers })).json.keys.map(({ id }: { id: string }) => id);
   expect(await seenBy(acme.key)).toEqual([acme.id, web.id]);
   expect(await seenBy(web.key)).toEqual([web.id]);
-  expect(await seenBy(OPERATOR)).toEqual([acme.id, web.id, other.id, own.id]);
-  expect(await seenBy(OPERATOR, { "holdfast-tenant": "other" })).toEqual([other.id]);
+  expect(await seenBy(OPERATOR_KEY)).toEqual([acme.id, web.id, other.id, own.id]);
+  expect(await seenBy(OPERATOR_KEY, { "holdfast-tenant": "other" })).toEqual([other.id]);
   for (const { id } of [acme, other, own])
     expectProblem(await caller.call("DELETE", `/v1/keys/${id}`, { token: web.key }), 404, "not-found");
   expect((await caller.call("DELETE", `/v1/keys/${web.id}`, { token: acme.key })).status).toBe(204);
@@ -205,7 +205,7 @@ test("an API key with locks:admin can list and revoke only keys with no more per
 
 test("an API key over its rate limit gets 429 with Retry-After, and other keys are not affected", async () => {
   const options = service.options();
-  const caller = callerOf(options);
+  const caller = recordingClient(options);
   const { key, id } = await caller.newKey({ rateLimit: { requests: 3, windowMs: 600_000 } });
   const { key: free } = await caller.newKey();
   for (const left of [2, 1, 0]) {
@@ -224,7 +224,7 @@ test("an API key over its rate limit gets 429 with Retry-After, and other keys a
 
 test("the audit log lists actions in order, filtered by the caller's tenant and prefixes", async () => {
   const options = service.options();
-  const caller = callerOf(options);
+  const caller = recordingClient(options);
   const headers = { "holdfast-tenant": "acme" };
   const admin = await caller.newKey({
     label: "admin",
@@ -252,7 +252,7 @@ test("the audit log lists actions in order, filtered by the caller's tenant and 
   expect((await caller.audit({ token: second.key })).map(({ target }) => target)).toEqual(["a:1"]);
   expect((await caller.call("GET", "/v1/audit?limit=1", { headers })).json.entries).toHaveLength(1);
   expect(await service.gateway.command("ttl", `${options.namespace}.acme:svc:audit`)).toBeGreaterThan(0);
-  caller.expectUntold(admin.key.slice(16));
+  caller.expectNoLeaks(admin.key.slice(16));
 });
 
 test("GET /v1/keys returns the newest keys on the first page, and `contains` searches labels and IDs", async () => {
@@ -284,7 +284,7 @@ test("a flood of unknown API keys causes a limited number of lookups, and cached
   // Freeze time, because lookups are rate limited and 300 requests may take several seconds.
   vi.useFakeTimers({ toFake: ["Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
-  const flooded = callerOf(service.options());
+  const flooded = recordingClient(service.options());
   const { key } = await flooded.newKey();
   const ask = (token: string) => flooded.call("GET", "/v1/me", { token });
   expect((await ask(key)).status).toBe(200);
@@ -298,14 +298,14 @@ test("a flood of unknown API keys causes a limited number of lookups, and cached
   // Retrying an unknown key needs no lookup.
   const { requests } = await service.gateway.meter.read();
   for (let i = 0; i < 5; i++)
-    expectProblem(await ask(madeUp[0] as string), 401, "unauthorized", INVALID_TOKEN);
+    expectProblem(await ask(madeUp[0] as string), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   expect((await service.gateway.meter.read()).requests - requests).toBeLessThan(3);
   const refused = (await flooded.audit()).filter(({ action }) => action === "refused");
   expect(refused.length).toBeLessThan(5);
 });
 
 test("an exceeded rate limit is cached briefly, and is not enforced while the database is down", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   const { key } = await caller.newKey({ rateLimit: { requests: 2, windowMs: 3_600_000 } });
   const ask = async () => (await caller.call("GET", "/v1/me", { token: key })).status;
   service.gateway.faults.inject({ action: "drop-reply", times: 100 });
@@ -321,7 +321,7 @@ test("an exceeded rate limit is cached briefly, and is not enforced while the da
 });
 
 test("an API key is revoked even if the database's reply to the revocation is lost", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   const { id, key } = await caller.newKey();
   const ask = async () => (await caller.call("GET", "/v1/me", { token: key })).status;
   expect(await ask()).toBe(200);
@@ -337,7 +337,7 @@ test("an API key is revoked even if the database's reply to the revocation is lo
 });
 
 test("responses have security headers for browsers", async () => {
-  const caller = callerOf(service.options());
+  const caller = recordingClient(service.options());
   for (const answer of [
     await caller.call("GET", "/v1/me"),
     await caller.call("GET", "/v1/nothing"),

@@ -1,16 +1,16 @@
-import { mayName, mayPrefix } from "../../protocol/allowed-names.ts";
+import { canAccessName, canAccessPrefix } from "../../protocol/allowed-names.ts";
 import { type CreateKeyRequest, type Scope, tenant as tenantName } from "../../protocol/index.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import type { Service } from "../instance/service.ts";
 import { maxTenantLength } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, lacksScope, Problem, unprocessable } from "../problem.ts";
+import { invalidToken, missingScope, Problem, unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
 /** Scopes are independent: locks:admin alone can't acquire or read locks. */
 
-export function needScope(c: ServiceContext, scope: Scope | undefined): void {
-  if (scope !== undefined && !hasScope(c.get("principal"), scope)) throw lacksScope(scope);
+export function requireScope(c: ServiceContext, scope: Scope | undefined): void {
+  if (scope !== undefined && !hasScope(c.get("principal"), scope)) throw missingScope(scope);
 }
 
 /** `locks:admin` includes `locks:take-over`, because admins can revoke any lease. */
@@ -18,7 +18,7 @@ function hasScope({ scopes }: Principal, scope: Scope): boolean {
   return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
 }
 
-export function mayReadResponses(principal: Principal): boolean {
+export function canReadResponses(principal: Principal): boolean {
   return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
 }
 
@@ -32,15 +32,15 @@ export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principa
   return Math.max(expiresAt - Date.now(), MIN_STREAM_MS);
 }
 
-export { mayName, mayPrefix };
+export { canAccessName, canAccessPrefix };
 
-export function commonPrefix(one: string, other: string): string[] {
-  if (one.startsWith(other)) return [one];
-  return other.startsWith(one) ? [other] : [];
+export function intersectPrefixes(a: string, b: string): string[] {
+  if (a.startsWith(b)) return [a];
+  return b.startsWith(a) ? [b] : [];
 }
 
 export function checkName(c: ServiceContext, name: string): void {
-  if (!mayName(c.get("principal"), name))
+  if (!canAccessName(c.get("principal"), name))
     throw new Problem(
       "forbidden",
       "This key or token cannot access this lock name. GET /v1/me lists the allowed prefixes and names.",
@@ -70,44 +70,51 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
     );
 }
 
-type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
+type KeyPermissions = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
 
-export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
-  const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
+export function findMissingPermission(principal: Principal, permissions: KeyPermissions): string | undefined {
+  const scope = permissions.scopes.find((requested) => !hasScope(principal, requested));
   if (scope !== undefined) return `the ${scope} scope`;
-  if (!rights.prefixes.every((prefix) => mayPrefix(principal, prefix))) return "one of the prefixes";
-  if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases longer than ${principal.maxTtlMs} ms`;
-  if (isFaster(rights.rateLimit, principal.rateLimit)) return "a higher rate limit";
-  if (exceeds(rights.expiresAt, principal.expiresAt)) return "a later expiry";
+  if (!permissions.prefixes.every((prefix) => canAccessPrefix(principal, prefix)))
+    return "one of the prefixes";
+  if (exceeds(permissions.maxTtlMs, principal.maxTtlMs)) return `leases longer than ${principal.maxTtlMs} ms`;
+  if (exceedsRateLimit(permissions.rateLimit, principal.rateLimit)) return "a higher rate limit";
+  if (exceeds(permissions.expiresAt, principal.expiresAt)) return "a later expiry";
   return undefined;
 }
 
-function exceeds(wanted = Number.POSITIVE_INFINITY, own = Number.POSITIVE_INFINITY): boolean {
-  return wanted > own;
+function exceeds(requested = Number.POSITIVE_INFINITY, allowed = Number.POSITIVE_INFINITY): boolean {
+  return requested > allowed;
 }
 
-function isFaster(wanted: Rights["rateLimit"], own: Rights["rateLimit"]): boolean {
-  if (own === undefined) return false;
-  if (wanted === undefined) return true;
-  return wanted.requests > own.requests || wanted.requests * own.windowMs > own.requests * wanted.windowMs;
+function exceedsRateLimit(
+  requested: KeyPermissions["rateLimit"],
+  allowed: KeyPermissions["rateLimit"],
+): boolean {
+  if (allowed === undefined) return false;
+  if (requested === undefined) return true;
+  return (
+    requested.requests > allowed.requests ||
+    requested.requests * allowed.windowMs > allowed.requests * requested.windowMs
+  );
 }
 
-export function grantable(
+export function resolveKeyPermissions(
   principal: Principal,
-  wanted: CreateKeyRequest & { prefixes: string[] },
-): Omit<typeof wanted, "tenant" | "label"> {
-  const { maxTtlMs = principal.maxTtlMs, rateLimit = principal.rateLimit, scopes, prefixes } = wanted;
-  const rights = {
+  requested: CreateKeyRequest & { prefixes: string[] },
+): Omit<typeof requested, "tenant" | "label"> {
+  const { maxTtlMs = principal.maxTtlMs, rateLimit = principal.rateLimit, scopes, prefixes } = requested;
+  const permissions = {
     scopes,
     prefixes,
     maxTtlMs,
     rateLimit,
-    expiresAt: wanted.expiresAt ?? principal.expiresAt,
+    expiresAt: requested.expiresAt ?? principal.expiresAt,
   };
-  const missing = findMissingRight(principal, rights);
+  const missing = findMissingPermission(principal, permissions);
   if (missing !== undefined)
     throw new Problem("forbidden", `The new key cannot have a permission that your key lacks: ${missing}.`);
-  return rights;
+  return permissions;
 }
 
 /** Each tenant has its own locks, in the namespace `<service namespace>.<tenant>`. */
@@ -115,19 +122,23 @@ export function grantable(
 export const TENANT_HEADER = "Holdfast-Tenant";
 
 /** Only the operator can choose a tenant. Other callers get the same error whether or not the tenant exists. */
-export function inTenant(service: Service, principal: Principal, named: string | undefined): Principal {
-  if (named === undefined || named === principal.tenant) return principal;
-  if (principal.via !== "operator") throw foreignTenant();
-  check(tenantName, named, TENANT_HEADER);
-  checkTenantFits(service, named, TENANT_HEADER);
-  return { ...principal, tenant: named };
+export function withTenant(
+  service: Service,
+  principal: Principal,
+  requestedTenant: string | undefined,
+): Principal {
+  if (requestedTenant === undefined || requestedTenant === principal.tenant) return principal;
+  if (principal.via !== "operator") throw tenantForbidden();
+  check(tenantName, requestedTenant, TENANT_HEADER);
+  checkTenantLength(service, requestedTenant, TENANT_HEADER);
+  return { ...principal, tenant: requestedTenant };
 }
 
-export function foreignTenant(): Problem {
+export function tenantForbidden(): Problem {
   return new Problem("forbidden", "This key cannot access the requested tenant.");
 }
 
-export function checkTenantFits({ options }: Service, tenant: string, field: string): void {
+export function checkTenantLength({ options }: Service, tenant: string, field: string): void {
   const max = maxTenantLength(options.namespace);
   if (tenant.length > max)
     throw unprocessable([{ field, detail: `must be at most ${max} characters long on this service.` }]);

@@ -5,7 +5,13 @@ import { createCron } from "@holdfast/sdk/cron";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type CreateKeyRequest, routes, scopeOf } from "../../protocol/index.ts";
 import { SCOPES } from "../../protocol/shared-types.ts";
-import { type Caller, callerOf, OPERATOR, type TestOptions, testService } from "../test-service.ts";
+import {
+  OPERATOR_KEY,
+  type RecordingClient,
+  recordingClient,
+  type TestOptions,
+  testService,
+} from "../test-service.ts";
 
 // Tests every route with every kind of restricted key, against the table in docs/guides/service/accounts.md.
 
@@ -65,14 +71,14 @@ const BODIES: Readonly<Record<string, object>> = {
 
 const service = testService();
 let options: TestOptions;
-let caller: Caller;
+let caller: RecordingClient;
 let keyId: string;
 const newKey = async (rights: Partial<CreateKeyRequest> = {}) =>
   caller.newKey({ scopes: [...SCOPES], ...rights });
 
 beforeAll(async () => {
   options = service.options();
-  caller = callerOf(options);
+  caller = recordingClient(options);
   keyId = (await newKey({ label: SECRET })).id;
   const body = { ttlMs: 600_000, metadata: { host: "hidden-host" } };
   for (const headers of [{}, { "holdfast-tenant": `${SECRET}-tenant` }]) {
@@ -153,7 +159,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
 
 describe("a non-operator API key with no tenant", () => {
   test("cannot see other tenants in /metrics", async () => {
-    expect((await walk("GET /metrics", OPERATOR)).text).toContain(`${SECRET}-tenant`);
+    expect((await walk("GET /metrics", OPERATOR_KEY)).text).toContain(`${SECRET}-tenant`);
     expect((await walk("GET /metrics", (await newKey()).key)).text).not.toContain(`${SECRET}-tenant`);
   });
 });
@@ -172,7 +178,7 @@ describe("API key management routes", () => {
   test.each(["POST /v1/keys", "DELETE /v1/keys/{id}"])(
     "%s rejects a revoked key even if the instance still has it cached",
     async (route) => {
-      const other = callerOf({ ...options, keyCacheMs: 600_000 });
+      const other = recordingClient({ ...options, keyCacheMs: 600_000 });
       const { key, id } = await newKey();
       await walk("GET /v1/me", key, other);
       await caller.call("DELETE", `/v1/keys/${id}`);

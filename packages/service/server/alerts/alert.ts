@@ -21,7 +21,7 @@ const MAX_NAMES = 20;
 /** Maximum number of lost leases read per check. */
 export const MAX_LOSSES = 200;
 
-const MANY: Readonly<Record<Rule, string>> = {
+const GROUP_MESSAGES: Readonly<Record<Rule, string>> = {
   failed: "jobs have failed",
   overdue: "jobs are overdue",
   held: "locks have been held for a long time",
@@ -29,7 +29,7 @@ const MANY: Readonly<Record<Rule, string>> = {
   loss: "leases expired, were lost, or were force-released",
 };
 
-export function alertFor(
+export function createAlert(
   group: readonly Finding[],
   tenant: string | undefined,
   { dashboardUrl }: AlertsOptions,
@@ -39,7 +39,7 @@ export function alertFor(
   const since = Math.min(...group.map((problem) => problem.since));
   const page = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
   const query = tenant === undefined ? "" : `?tenant=${tenant}`;
-  const about = {
+  const baseFields = {
     id: [key, tenant ?? "", ...(occurrence === undefined ? [] : [occurrence])].join(" "),
     rule,
     ...(tenant !== undefined && { tenant }),
@@ -48,12 +48,12 @@ export function alertFor(
   };
   const url = `${page}${group.length === 1 ? toPath(name) : ""}${query}`;
   const toLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
-  if (group.length === 1) return { ...about, text: toLine(first.text), url };
+  if (group.length === 1) return { ...baseFields, text: toLine(first.text), url };
   const names = [...new Set(group.map((problem) => problem.name))].slice(0, MAX_NAMES);
-  const shown = names.slice(0, 3).join(", ");
-  const isAll = rule !== "loss" || group.length < MAX_LOSSES;
-  const text = `${group.length}${isAll ? "" : " or more"} ${MANY[rule]}: ${shown}${names.length > 3 ? " and others" : ""}.`;
-  return { ...about, names, text: toLine(text), url };
+  const namesText = names.slice(0, 3).join(", ");
+  const isExactCount = rule !== "loss" || group.length < MAX_LOSSES;
+  const text = `${group.length}${isExactCount ? "" : " or more"} ${GROUP_MESSAGES[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
+  return { ...baseFields, names, text: toLine(text), url };
 }
 
 /** Slack rejects the entire message if a link reaches 3,000 characters. */
@@ -73,5 +73,8 @@ const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
 /** Names, errors, and reasons are user input, so a line break in one could fake an additional alert. */
 function toOneLine(text: string): string {
-  return text.replace(UNPRINTABLE, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return text.replace(
+    UNPRINTABLE,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }

@@ -3,15 +3,15 @@ import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { SeenJob } from "../inventory/jobs.ts";
-import type { SeenLock } from "../inventory/lock-snapshot.ts";
+import type { JobSnapshot } from "../inventory/jobs.ts";
+import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import type { ServiceEvent } from "../options/events.ts";
-import { lockApp, SOON, testService } from "../test-service.ts";
-import { findChanges, NOTHING } from "./changes.ts";
-import { checkAll } from "./check.ts";
-import { messageFor } from "./message.ts";
-import type { Check } from "./state.ts";
+import { lockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
+import { EMPTY_REPORTED_STATE, findChanges } from "./changes.ts";
+import { checkAlerts } from "./check.ts";
+import { buildWebhookMessage } from "./message.ts";
+import type { CheckResult } from "./state.ts";
 
 const SECRET = "a-secret-of-the-alert-tests";
 const dashboardUrl = "https://locks.example.com/";
@@ -53,7 +53,7 @@ const alertsTo = (kind: "slack" | "signed"): AlertsOptions => ({
 });
 
 const now = 10_000_000;
-const seen = (more: Partial<Check>): Check => ({
+const seen = (more: Partial<CheckResult>): CheckResult => ({
   startedAt: now,
   now,
   tenant: undefined,
@@ -64,7 +64,7 @@ const seen = (more: Partial<Check>): Check => ({
   ...more,
 });
 const options = { webhooks: [], dashboardUrl };
-const job: SeenJob = {
+const job: JobSnapshot = {
   job: "nightly",
   state: "failed",
   occurrence: null,
@@ -73,7 +73,7 @@ const job: SeenJob = {
   error: "no space left",
   overdue: true,
 };
-const lockHeld = (name: string, heldMs: number, more: Partial<SeenLock> = {}): SeenLock => ({
+const lockHeld = (name: string, heldMs: number, more: Partial<LockSnapshot> = {}): LockSnapshot => ({
   name,
   kind: "mutex",
   capacity: 1,
@@ -102,7 +102,7 @@ test("alerts link to the dashboard and are ordered: jobs, long holds, long waits
   const loss: LockEventBody = { id: "1-0", at: 9_999_000, type: "expired", name: "lost", actor: "web" };
   const jobs = [job, { ...job, job: "failed", overdue: false }];
   const all = seen({ locks, losses: [loss, { ...loss, id: "0-1", at: now - 3_600_000 }], jobs });
-  const { alerts } = findChanges(NOTHING, all, options);
+  const { alerts } = findChanges(EMPTY_REPORTED_STATE, all, options);
   expect(alerts.map(({ rule, name }) => `${rule} ${name}`)).toEqual([
     ...["failed failed", "overdue nightly", "held a b", "waited a b", "loss lost"],
   ]);
@@ -111,13 +111,17 @@ test("alerts link to the dashboard and are ordered: jobs, long holds, long waits
   expect(alerts[0]?.url).toBe("https://locks.example.com/#/jobs/failed");
   expect(alerts[2]?.url).toBe("https://locks.example.com/#/locks/a%20b");
   const off = { heldMs: false, waitedMs: false, losses: false, overdue: false, failed: false } as const;
-  expect(findChanges(NOTHING, all, { ...options, ...off }).alerts).toEqual([]);
+  expect(findChanges(EMPTY_REPORTED_STATE, all, { ...options, ...off }).alerts).toEqual([]);
 });
 
 test("an alert is resolved only after a complete check shows that the problem is gone", () => {
-  const open = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }), options);
-  const later = (more: Partial<Check>) =>
-    findChanges(open.reported ?? NOTHING, seen({ now: now + 60_000, ...more }), options);
+  const open = findChanges(
+    EMPTY_REPORTED_STATE,
+    seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }),
+    options,
+  );
+  const later = (more: Partial<CheckResult>) =>
+    findChanges(open.reported ?? EMPTY_REPORTED_STATE, seen({ now: now + 60_000, ...more }), options);
   expect(later({ complete: { locks: false, jobs: false } })).toMatchObject({ alerts: [], resolved: [] });
   const { alerts, resolved, reported } = later({
     jobs: [{ ...job, overdue: false, error: null, lastSucceededAt: now }],
@@ -128,7 +132,11 @@ test("an alert is resolved only after a complete check shows that the problem is
 });
 
 test("an alert is not resolved by a check that started before the check that raised it", () => {
-  const { reported = NOTHING } = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)] }), options);
+  const { reported = EMPTY_REPORTED_STATE } = findChanges(
+    EMPTY_REPORTED_STATE,
+    seen({ locks: [lockHeld("a", 3_600_000)] }),
+    options,
+  );
   const older = findChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
   expect(older).toMatchObject({ resolved: [], isPostponed: true });
   // The instance that sent the alert had a clock that was an hour fast.
@@ -137,7 +145,7 @@ test("an alert is not resolved by a check that started before the check that rai
 
 test("a long-hold alert stays open if heldMs is raised, and closes if the rule is disabled", () => {
   const check = seen({ locks: [lockHeld("a", 3_600_000)] });
-  const { reported = NOTHING } = findChanges(NOTHING, check, options);
+  const { reported = EMPTY_REPORTED_STATE } = findChanges(EMPTY_REPORTED_STATE, check, options);
   expect(findChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
   expect(findChanges(reported, check, { ...options, heldMs: false }).resolved).toMatchObject([
     { text: expect.stringMatching(/^No longer watched: /) },
@@ -145,8 +153,8 @@ test("a long-hold alert stays open if heldMs is raised, and closes if the rule i
 });
 
 test("an alert stored by an earlier version stays open until its job succeeds", () => {
-  const [alert] = findChanges(NOTHING, seen({ jobs: [job] }), options).alerts;
-  const stored = { ...NOTHING, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
+  const [alert] = findChanges(EMPTY_REPORTED_STATE, seen({ jobs: [job] }), options).alerts;
+  const stored = { ...EMPTY_REPORTED_STATE, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
   const running = { ...job, state: "running", overdue: false, error: null } as const;
   expect(findChanges(stored, seen({ jobs: [running] }), options)).toMatchObject({ alerts: [], resolved: [] });
   const { resolved } = findChanges(stored, seen({ jobs: [{ ...running, lastSucceededAt: now }] }), options);
@@ -160,10 +168,10 @@ test("a lost-lease alert is signed, retried if delivery fails, and not sent agai
   const lost = (name: string) => record([{ type: "lost", name, attempt: name, fence: (now - 5000) * 1000 }]);
   await lost("a");
   answer = 500;
-  await checkAll(context, alerts, true);
+  await checkAlerts(context, alerts, true);
   answer = 200;
-  await checkAll(context, alerts, true);
-  await checkAll(context, alerts, true);
+  await checkAlerts(context, alerts, true);
+  await checkAlerts(context, alerts, true);
   expect(received).toHaveLength(2);
   const [first, second] = received;
   // The ID is reused in case the first delivery arrived.
@@ -179,7 +187,7 @@ test("a lost-lease alert is signed, retried if delivery fails, and not sent agai
   });
 
   await lost("b");
-  await checkAll(context, alerts, true);
+  await checkAlerts(context, alerts, true);
   expect(JSON.parse(received[2]?.body ?? "").data.alerts).toMatchObject([{ name: "b" }]);
 }, 30_000);
 
@@ -188,7 +196,7 @@ test("requests to /healthz trigger alerts, and names are escaped for Slack", asy
   await lockApp(options).record([{ type: "lost", name: "<!channel> *a*", attempt: "a" }]);
   const app = lockApp({ ...options, alerts: alertsTo("slack") });
   await app.call("GET", "/healthz");
-  await vi.waitFor(() => expect(received).toHaveLength(1), SOON);
+  await vi.waitFor(() => expect(received).toHaveLength(1), WAIT_OPTIONS);
   const { text, blocks } = JSON.parse(received[0]?.body ?? "");
   expect(text).toContain("&lt;!channel&gt;");
   expect(blocks[0].text).toMatchObject({ type: "plain_text", text: expect.stringContaining("<!channel>") });
@@ -208,7 +216,7 @@ test("no webhook is sent if its hostname resolves to a private network address",
     String(to).includes("looks-fine") ? sent() : platform(to, init),
   );
   const webhooks = [{ url: "https://looks-fine.example.com/hook", kind: "slack" } as const];
-  await checkAll(context, { webhooks, dashboardUrl, resolve: async () => ["10.0.0.7"] }, true);
+  await checkAlerts(context, { webhooks, dashboardUrl, resolve: async () => ["10.0.0.7"] }, true);
   vi.unstubAllGlobals();
   expect(sent).not.toHaveBeenCalled();
   expect(reported).toContain("trouble");
@@ -216,7 +224,7 @@ test("no webhook is sent if its hostname resolves to a private network address",
 
 test("a Slack message includes all 60 alerts without exceeding Slack's limit of 50 blocks", async () => {
   const alerts = Array.from({ length: 60 }, (_, i) => ({ text: `job ${i} has failed.`, url: dashboardUrl }));
-  const { body } = await messageFor({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
+  const { body } = await buildWebhookMessage({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
   const { blocks } = JSON.parse(body) as { blocks: { text?: { text: string } }[] };
   expect(blocks.length).toBeLessThanOrEqual(50);
   const shown = blocks.map(({ text }) => text?.text).join("\n");
@@ -224,8 +232,12 @@ test("a Slack message includes all 60 alerts without exceeding Slack's limit of 
 });
 
 test("a maximum-length lock name does not push a Slack block over the 3,000-character limit", async () => {
-  const { alerts } = findChanges(NOTHING, seen({ locks: [lockHeld("請".repeat(512), 3_600_000)] }), options);
-  const { body } = await messageFor({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
+  const { alerts } = findChanges(
+    EMPTY_REPORTED_STATE,
+    seen({ locks: [lockHeld("請".repeat(512), 3_600_000)] }),
+    options,
+  );
+  const { body } = await buildWebhookMessage({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
   const [section, context] = JSON.parse(body).blocks;
   for (const { text } of [section.text, ...context.elements]) expect(text.length).toBeLessThanOrEqual(3000);
 });
@@ -239,7 +251,7 @@ test("other tenants still get their alerts if the check for one tenant fails", a
   const losses = `${options.namespace}.broken:svc:losses`;
   await service.gateway.command("DEL", losses);
   await service.gateway.command("SET", losses, "not a stream");
-  await checkAll(context, alertsTo("slack"), true);
+  await checkAlerts(context, alertsTo("slack"), true);
   expect(received).toHaveLength(1);
   expect(reported).toEqual(["broken"]);
 });

@@ -4,22 +4,22 @@ import { readNextExpiry } from "../history/position.ts";
 import { processHistory } from "../history/processing.ts";
 import { databaseProblem } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { type AllJobs, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
+import { type AllJobs, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/jobs.ts";
 import { mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import type { Scan } from "../inventory/scan.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { MAX_LOSSES } from "./alert.ts";
-import { latestFailure, type Plan } from "./schedule.ts";
-import { reportTrouble } from "./send.ts";
-import { type Check, HELD_MS, WAITED_MS } from "./state.ts";
+import { type CheckPlan, latestFailure } from "./schedule.ts";
+import { reportAlertError } from "./send.ts";
+import { type CheckResult, DEFAULT_HELD_MS, DEFAULT_WAITED_MS } from "./state.ts";
 
 /** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
-const MAX_PAUSE_MS = 300_000;
+const MAX_INTERVAL_MS = 300_000;
 
-interface Task {
+interface CheckTenantOptions {
   readonly scan: Scan;
-  readonly before: Plan | undefined;
+  readonly before: CheckPlan | undefined;
   readonly readsHistory: boolean;
   readonly readsAllJobs: boolean;
 }
@@ -28,18 +28,20 @@ interface Task {
 export async function checkTenant(
   context: TenantContext,
   alerts: AlertsOptions,
-  { scan, before, readsHistory, readsAllJobs }: Task,
-): Promise<{ readonly check: Check; readonly plan: Plan }> {
+  { scan, before, readsHistory, readsAllJobs }: CheckTenantOptions,
+): Promise<{ readonly check: CheckResult; readonly plan: CheckPlan }> {
   const { tenant } = context;
   const checkedAt = Date.now();
-  const report = (error: unknown) => void reportTrouble(context, databaseProblem(error).logMessage);
+  const report = (error: unknown) => void reportAlertError(context, databaseProblem(error).logMessage);
   const [locks, jobs, history] = await Promise.all([
     readLocks(context, scan, "oldest").catch(report),
-    readJobs(context, scan, readsAllJobs ? JOBS_PACE.now : JOBS_PACE.alerts).catch(report),
+    readJobs(context, scan, readsAllJobs ? JOBS_REFRESH_INTERVALS.now : JOBS_REFRESH_INTERVALS.alerts).catch(
+      report,
+    ),
     readsHistory ? readLosses(context).catch(report) : { losses: [], nextAt: before?.historyAt },
   ]);
   if (locks?.allRead === false || jobs?.complete === false)
-    reportTrouble(context, "There are too many locks or jobs to check them all.");
+    reportAlertError(context, "There are too many locks or jobs to check them all.");
   if (locks && alerts.heldMs !== false) reportHiddenHolders(context, locks);
 
   const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
@@ -55,8 +57,8 @@ export async function checkTenant(
   };
   const historyAt = history ? history.nextAt : 0;
   const inventoryAt = Math.min(
-    locks ? nextCheckOfLocks(locks, alerts) : 0,
-    jobs ? nextCheckOfJobs(jobs) : 0,
+    locks ? nextLockCheckAt(locks, alerts) : 0,
+    jobs ? nextJobCheckAt(jobs) : 0,
     scan.complete ? Infinity : scan.nextAt,
     // 0 means some losses couldn't be read. Make the next check due immediately, even if the history looks quiet.
     historyAt === 0 ? 0 : Infinity,
@@ -71,10 +73,10 @@ export async function checkTenant(
 function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void {
   const count = locks.filter(mayHideOlderHolder).length;
   if (count === 0) return;
-  const which = count === 1 ? "1 shared lock" : `${count} shared locks`;
-  reportTrouble(
+  const locksText = count === 1 ? "1 shared lock" : `${count} shared locks`;
+  reportAlertError(
     context,
-    `Could not find the oldest holder of ${which}, so a long-held lock may go unreported.`,
+    `Could not find the oldest holder of ${locksText}, so a long-held lock may go unreported.`,
   );
 }
 
@@ -84,7 +86,7 @@ async function readLosses(
   if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
   // If this fails, use the losses already recorded. The next check retries.
   const isBehind = await processHistory(context).catch((error) => {
-    reportTrouble(context, databaseProblem(error).logMessage);
+    reportAlertError(context, databaseProblem(error).logMessage);
     return true;
   });
   const [losses, expiresAt] = await Promise.all([
@@ -95,30 +97,30 @@ async function readLosses(
 }
 
 /** Returns when a hold or wait could next exceed its threshold, including one that starts after this check. */
-function nextCheckOfLocks(
+function nextLockCheckAt(
   { locks, readAt }: AllLocks,
-  { heldMs = HELD_MS, waitedMs = WAITED_MS }: AlertsOptions,
+  { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS }: AlertsOptions,
 ): number {
   const maxHeldMs = heldMs || Infinity;
   const maxWaitedMs = waitedMs || Infinity;
-  const pauseMs = Math.min(maxHeldMs, maxWaitedMs, MAX_PAUSE_MS);
-  const limits = locks.flatMap(({ holder, waitingSince = Infinity }) => [
+  const intervalMs = Math.min(maxHeldMs, maxWaitedMs, MAX_INTERVAL_MS);
+  const thresholdTimes = locks.flatMap(({ holder, waitingSince = Infinity }) => [
     (holder?.since ?? Infinity) + maxHeldMs,
     waitingSince + maxWaitedMs,
   ]);
   return earliest(
-    limits.filter((at) => at > readAt),
-    readAt + (locks.length > 0 ? pauseMs : 2 * pauseMs),
+    thresholdTimes.filter((at) => at > readAt),
+    readAt + (locks.length > 0 ? intervalMs : 2 * intervalMs),
   );
 }
 
-function nextCheckOfJobs({ jobs, readAt }: AllJobs): number {
+function nextJobCheckAt({ jobs, readAt }: AllJobs): number {
   // If the tenant has no jobs, don't schedule a check just to read them. The checks scheduled for its locks already run
   // often enough.
-  const allAt = jobs.length > 0 ? readAt + JOBS_PACE.alerts() : Infinity;
+  const fullReadAt = jobs.length > 0 ? readAt + JOBS_REFRESH_INTERVALS.alerts() : Infinity;
   return earliest(
     jobs.flatMap(({ checkAt }) => checkAt ?? []),
-    allAt,
+    fullReadAt,
   );
 }
 

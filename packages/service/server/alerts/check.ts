@@ -3,15 +3,15 @@ import { databaseProblem } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { forTenant, type TenantContext } from "../instance/tenant.ts";
 import { READ_REQUESTS } from "../inventory/locks.ts";
-import { advanceScan, SCAN_PACE } from "../inventory/scan.ts";
+import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
 import { MAX_TENANTS, readTenants } from "../inventory/tenants.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { checkTenant } from "./check-tenant.ts";
-import { isDue, type Plan, readSignals, storePlans, wasActive } from "./schedule.ts";
-import { reportTrouble, SEND_REQUESTS, sendChanges } from "./send.ts";
+import { type CheckPlan, isDue, readCheckTriggers, storePlans, wasActive } from "./schedule.ts";
+import { reportAlertError, SEND_REQUESTS, sendChanges } from "./send.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
-const EVERY_MS = 55_000;
+const MIN_INTERVAL_MS = 55_000;
 /** An HTTP request skips the check if fewer database requests than this remain in its budget. */
 const MIN_REQUESTS = 34;
 
@@ -21,88 +21,92 @@ const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
  * Checks for problems once a minute, in the background of a request. A monitor polling /healthz is enough to trigger
  * it.
  */
-export function checkSometimes(context: TenantContext, alerts: AlertsOptions): void {
+export function checkAlertsIfDue(context: TenantContext, alerts: AlertsOptions): void {
   const last = lastCheck(context.service);
-  if (Date.now() - last.at < EVERY_MS || !context.db.hasRequests(MIN_REQUESTS)) return;
+  if (Date.now() - last.at < MIN_INTERVAL_MS || !context.db.hasRequestBudget(MIN_REQUESTS)) return;
   // Check everything on startup, because the settings may have changed. Workers skip this, because their isolates start
   // too often.
-  const isStart = last.at === 0 && getRuntimeKey() !== "workerd";
+  const isStartup = last.at === 0 && getRuntimeKey() !== "workerd";
   last.at = Date.now();
-  context.waitUntil(checkAll(context, alerts, isStart));
+  context.waitUntil(checkAlerts(context, alerts, isStartup));
 }
 
-/** @param everything - Whether to read all tenants and jobs, even those that aren't due. */
-export async function checkAll(
+/** @param isFullCheck - Whether to read all tenants and jobs, even those that aren't due. */
+export async function checkAlerts(
   context: TenantContext,
   alerts: AlertsOptions,
-  everything: boolean,
+  isFullCheck: boolean,
 ): Promise<void> {
-  const own = forTenant(context, undefined);
-  await checkDueTenants(own, alerts, everything).catch((error) =>
-    reportTrouble(own, databaseProblem(error).logMessage),
+  const operatorContext = forTenant(context, undefined);
+  await checkDueTenants(operatorContext, alerts, isFullCheck).catch((error) =>
+    reportAlertError(operatorContext, databaseProblem(error).logMessage),
   );
 }
 
 async function checkDueTenants(
-  own: TenantContext,
+  operatorContext: TenantContext,
   alerts: AlertsOptions,
-  everything: boolean,
+  isFullCheck: boolean,
 ): Promise<void> {
-  const signals = await readSignals(own);
-  const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  // `signals.activeAt` is the time of the latest activity in any tenant. Compare it with the operator's plan only.
+  const triggers = await readCheckTriggers(operatorContext);
+  const plansByTenant = new Map(triggers.plans.map((plan) => [plan.tenant, plan]));
+  // `triggers.activeAt` is the time of the latest activity in any tenant. Compare it with the operator's plan only.
   // That's enough for activity in any tenant to prevent the early return below, after which each tenant's own activity
   // is read.
-  const mayBeDue = (plan: Plan) =>
-    isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
-  if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;
+  const mayBeDue = (plan: CheckPlan) =>
+    isDue(operatorContext, plan, plan.tenant === undefined ? triggers.activeAt : 0, triggers);
+  if (!isFullCheck && plansByTenant.size > 0 && !triggers.plans.some(mayBeDue)) return;
 
-  own.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
-  const scan = await advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS);
-  const tenants = await readTenants(own, scan);
-  const all = new Map([[undefined, signals.activeAt], ...tenants.activeAt]);
+  operatorContext.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
+  const scan = await advanceScan(operatorContext, SCAN_STEP_INTERVALS.monitor, READ_REQUESTS);
+  const tenants = await readTenants(operatorContext, scan);
+  const activeAtByTenant = new Map([[undefined, triggers.activeAt], ...tenants.activeAt]);
   // A tenant that no longer exists gets one final check to resolve its alerts.
-  const gone = [...known.keys()].filter((tenant) => !all.has(tenant));
+  const removedTenants = [...plansByTenant.keys()].filter((tenant) => !activeAtByTenant.has(tenant));
   const due = [
-    ...[...all].filter(
-      ([tenant, activeAt]) => everything || isDue(own, known.get(tenant), activeAt, signals),
+    ...[...activeAtByTenant].filter(
+      ([tenant, activeAt]) =>
+        isFullCheck || isDue(operatorContext, plansByTenant.get(tenant), activeAt, triggers),
     ),
-    ...gone.map((tenant) => [tenant, 0] as const),
+    ...removedTenants.map((tenant) => [tenant, 0] as const),
   ];
   const results = await Promise.all(
     due.map(([tenant, activeAt]) => {
-      const before = known.get(tenant);
+      const before = plansByTenant.get(tenant);
       const readsHistory =
-        everything || wasActive(before, activeAt) || (before?.historyAt ?? Infinity) <= Date.now();
-      return checkTenant(forTenant(own, tenant), alerts, {
+        isFullCheck || wasActive(before, activeAt) || (before?.historyAt ?? Infinity) <= Date.now();
+      return checkTenant(forTenant(operatorContext, tenant), alerts, {
         scan,
         before,
         readsHistory,
-        readsAllJobs: everything,
+        readsAllJobs: isFullCheck,
       });
     }),
   );
   const unsent = await sendChanges(
-    own,
+    operatorContext,
     alerts,
     results.map(({ check }) => check),
   );
 
   for (const { plan } of results)
-    known.set(
+    plansByTenant.set(
       plan.tenant,
       unsent.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
     );
   await storePlans(
-    own,
-    signals,
-    [...known.values()].filter(({ tenant }) => all.has(tenant) || unsent.has(tenant)),
+    operatorContext,
+    triggers,
+    [...plansByTenant.values()].filter(({ tenant }) => activeAtByTenant.has(tenant) || unsent.has(tenant)),
   );
   if (!scan.complete)
-    reportTrouble(
-      own,
+    reportAlertError(
+      operatorContext,
       "The database scan has not finished yet, so alerts may miss locks that SDKs acquire directly.",
     );
   if (!tenants.complete)
-    reportTrouble(own, `Only the ${MAX_TENANTS} most recently active tenants are checked for alerts.`);
+    reportAlertError(
+      operatorContext,
+      `Only the ${MAX_TENANTS} most recently active tenants are checked for alerts.`,
+    );
 }

@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/shared-types.ts";
-import type { SeenJob } from "../inventory/jobs.ts";
-import { liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
+import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
+import type { JobSnapshot } from "../inventory/jobs.ts";
+import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 
 // Keys and message text for problems. state.ts decides what counts as a problem.
 
@@ -22,45 +22,45 @@ export interface Finding {
   readonly text: string;
 }
 
-export function jobKey({ job }: SeenJob): string {
+export function jobKey({ job }: JobSnapshot): string {
   return `job ${job}`;
 }
 
 /** All holders of a shared lock share one alert. */
-export function heldKey({ name, kind, holder }: SeenLock): string {
+export function heldKey({ name, kind, holder }: LockSnapshot): string {
   return kind === "mutex" ? `held ${name} ${holder?.fence ?? holder?.hash}` : `held ${name}`;
 }
 
-export function waitedKey({ name }: SeenLock): string {
+export function waitedKey({ name }: LockSnapshot): string {
   return `waited ${name}`;
 }
 
-export function jobProblem(rule: Rule, seen: SeenJob, now: number): Finding {
-  const { job, error, lastSucceededAt, startedAt } = seen;
-  const last = lastSucceededAt === null ? "never" : `${lasting(now - lastSucceededAt)} ago`;
-  const why = error ? ` (${error})` : "";
+export function jobProblem(rule: Rule, snapshot: JobSnapshot, now: number): Finding {
+  const { job, error, lastSucceededAt, startedAt } = snapshot;
+  const lastSuccessText = lastSucceededAt === null ? "never" : `${formatDuration(now - lastSucceededAt)} ago`;
+  const errorText = error ? ` (${error})` : "";
   const text =
     rule === "failed"
-      ? `The job ${job} has failed${why}; last success: ${last}.`
-      : `The job ${job} is overdue; last success: ${last}${why && `; its latest run failed${why}`}.`;
+      ? `The job ${job} has failed${errorText}; last success: ${lastSuccessText}.`
+      : `The job ${job} is overdue; last success: ${lastSuccessText}${errorText && `; its latest run failed${errorText}`}.`;
   const since = lastSucceededAt ?? startedAt ?? 0;
-  return { key: jobKey(seen), occurrence: since, rule, name: job, since, text };
+  return { key: jobKey(snapshot), occurrence: since, rule, name: job, since, text };
 }
 
-export function heldProblem(lock: SeenLock, since: number, now: number): Finding {
+export function heldProblem(lock: LockSnapshot, since: number, now: number): Finding {
   const { name, kind, holder } = lock;
-  const waiting = liveWaiters(lock);
-  const by = nameInMetadata(holder?.metadata);
-  const held = `${name} has been held for ${lasting(now - since)}${by ? ` by ${by}` : ""}`;
-  const text = `${held}; ${waiting || "no"} ${waiting > 1 ? "callers are" : "caller is"} waiting for it.`;
+  const waiting = countLiveWaiters(lock);
+  const holderName = displayNameFromMetadata(holder?.metadata);
+  const heldText = `${name} has been held for ${formatDuration(now - since)}${holderName ? ` by ${holderName}` : ""}`;
+  const text = `${heldText}; ${waiting || "no"} ${waiting > 1 ? "callers are" : "caller is"} waiting for it.`;
   const occurrence = kind === "mutex" ? undefined : holder?.fence;
   return { key: heldKey(lock), occurrence, rule: "held", name, since, text };
 }
 
-export function waitedProblem(lock: SeenLock, since: number, now: number): Finding {
+export function waitedProblem(lock: LockSnapshot, since: number, now: number): Finding {
   const { name, joinedAt } = lock;
-  const waiting = liveWaiters(lock);
-  const text = `${waiting} ${waiting === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${lasting(now - since)}.`;
+  const waiting = countLiveWaiters(lock);
+  const text = `${waiting} ${waiting === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${formatDuration(now - since)}.`;
   return { key: waitedKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
 }
 
@@ -74,7 +74,7 @@ export function lossProblem(event: LockEventBody): Finding {
   return { key: `loss ${id}`, rule: "loss", name, since, text };
 }
 
-function lasting(ms: number): string {
+function formatDuration(ms: number): string {
   const minutes = Math.floor(ms / 60_000);
   if (minutes < 120) return `${minutes} min`;
   const hours = Math.floor(minutes / 60);

@@ -1,9 +1,9 @@
 import { failuresKey } from "@holdfast/sdk/internal";
-import { isQuiet } from "../history/skip-reads.ts";
+import { isHistoryIdle } from "../history/skip-reads.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts";
-import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
+import { RECORD_INTERVAL_MS } from "../inventory/lock-index.ts";
 
 /**
  * Decides which tenants need an alert check, using one Redis command. Each check stores when the next one is due, so
@@ -11,7 +11,7 @@ import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
  */
 
 /** Stored by a tenant's latest check. Later versions may add fields. */
-export interface Plan {
+export interface CheckPlan {
   /** Undefined for the operator's own locks. */
   readonly tenant?: string | undefined;
   readonly checkedAt: number;
@@ -23,54 +23,54 @@ export interface Plan {
   readonly failure: string;
 }
 
-export interface Signals {
+export interface CheckTriggers {
   readonly readAt: number;
-  readonly plans: readonly Plan[];
+  readonly plans: readonly CheckPlan[];
   readonly activeAt: number;
   /** Tenants with a new job failure since their last check. */
   readonly failed: ReadonlySet<string | undefined>;
 }
 
 const TTL_MS = 86_400_000;
-const REUSED_MS = 1000;
+const CACHE_TTL_MS = 1000;
 /**
  * Activity up to this long before a check still counts as new, because activity is only recorded once a minute and
  * clocks can differ.
  */
-const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
+const ACTIVITY_MARGIN_MS = RECORD_INTERVAL_MS + 10_000;
 
-const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
+const getCache = /* @__PURE__ */ perService((): { triggers?: CheckTriggers } => ({}));
 
 /**
  * `/healthz` also calls this as its probe. The result is cached briefly, so the alert check that follows needs no extra
  * command.
  */
-export async function readSignals(context: TenantContext): Promise<Signals> {
-  const known = latest(context.service);
-  if (known.signals && Math.abs(Date.now() - known.signals.readAt) < REUSED_MS) return known.signals;
-  const expected = new Set([undefined, ...(known.signals?.plans ?? []).map(({ tenant }) => tenant)]);
-  const signals = await readForTenants(context, [...expected]);
+export async function readCheckTriggers(context: TenantContext): Promise<CheckTriggers> {
+  const cache = getCache(context.service);
+  if (cache.triggers && Math.abs(Date.now() - cache.triggers.readAt) < CACHE_TTL_MS) return cache.triggers;
+  const expected = new Set([undefined, ...(cache.triggers?.plans ?? []).map(({ tenant }) => tenant)]);
+  const triggers = await readForTenants(context, [...expected]);
   // If the plans list tenants we didn't know about, read again to get their job failures. This can't wait for the next
   // check, because the isolate may not survive until then.
-  const tenants = signals.plans.map(({ tenant }) => tenant);
-  known.signals = tenants.every((tenant) => expected.has(tenant))
-    ? signals
+  const tenants = triggers.plans.map(({ tenant }) => tenant);
+  cache.triggers = tenants.every((tenant) => expected.has(tenant))
+    ? triggers
     : await readForTenants(context, tenants);
-  return known.signals;
+  return cache.triggers;
 }
 
 async function readForTenants(
   { service, db }: TenantContext,
   tenants: readonly (string | undefined)[],
-): Promise<Signals> {
+): Promise<CheckTriggers> {
   const { checks, activity } = sharedKeys(service);
   const keys = tenants.map((tenant) => failuresKey(service.namespaceOf({ tenant })));
   const [text, activeAt, ...failures] = await awaitReply(
     db.redis.mget<(string | null)[]>(checks, activity, ...keys),
   );
-  const plans = readStored<{ plans: Plan[] }>(text)?.plans ?? [];
-  const noted = new Map(tenants.map((tenant, i) => [tenant, latestFailure(failures[i] ?? "")]));
-  const failed = plans.filter(({ tenant, failure }) => (noted.get(tenant) ?? failure) !== failure);
+  const plans = readStored<{ plans: CheckPlan[] }>(text)?.plans ?? [];
+  const latestFailures = new Map(tenants.map((tenant, i) => [tenant, latestFailure(failures[i] ?? "")]));
+  const failed = plans.filter(({ tenant, failure }) => (latestFailures.get(tenant) ?? failure) !== failure);
   return {
     readAt: Date.now(),
     plans,
@@ -83,28 +83,28 @@ export function latestFailure(failures: string): string {
   return failures.split("\n", 1)[0] ?? "";
 }
 
-export function wasActive(plan: Plan | undefined, activeAt: number): boolean {
-  return plan === undefined || activeAt + ACTIVE_MS > plan.checkedAt;
+export function wasActive(plan: CheckPlan | undefined, activeAt: number): boolean {
+  return plan === undefined || activeAt + ACTIVITY_MARGIN_MS > plan.checkedAt;
 }
 
 export function isDue(
-  own: TenantContext,
-  plan: Plan | undefined,
+  operatorContext: TenantContext,
+  plan: CheckPlan | undefined,
   activeAt: number,
-  { failed }: Signals,
+  { failed }: CheckTriggers,
 ): boolean {
   if (plan === undefined || failed.has(plan.tenant) || wasActive(plan, activeAt)) return true;
   const { tenant, checkedAt, nextAt, inventoryAt = nextAt } = plan;
   // `nextAt` includes lease expirations, so a lease that keeps being renewed would keep triggering checks. If this
   // instance served those renewals, it knows the lease is still held and uses `inventoryAt` instead.
-  return (isQuiet(forTenant(own, tenant), checkedAt) ? inventoryAt : nextAt) <= Date.now();
+  return (isHistoryIdle(forTenant(operatorContext, tenant), checkedAt) ? inventoryAt : nextAt) <= Date.now();
 }
 
 export async function storePlans(
   { service, db }: TenantContext,
-  signals: Signals,
-  plans: readonly Plan[],
+  triggers: CheckTriggers,
+  plans: readonly CheckPlan[],
 ): Promise<void> {
-  latest(service).signals = { ...signals, plans, readAt: 0 };
+  getCache(service).triggers = { ...triggers, plans, readAt: 0 };
   await awaitReply(db.redis.set(sharedKeys(service).checks, JSON.stringify({ plans }), { px: TTL_MS }));
 }

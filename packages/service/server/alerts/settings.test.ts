@@ -1,8 +1,8 @@
 import { createHmac } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { type AlertsOptions, checkAlerts } from "../options/alerts.ts";
-import { isInside } from "../options/private-addresses.ts";
-import { signatures } from "./signatures.ts";
+import { isPrivateHost } from "../options/private-addresses.ts";
+import { createSignatureHeader } from "./signatures.ts";
 
 /** No requests are sent to these hosts. */
 
@@ -51,12 +51,12 @@ const options = (url: string, more: Partial<AlertsOptions> = {}): AlertsOptions 
 
 describe("webhook URL validation", () => {
   test.each(INSIDE)("rejects the private host %s unless allowInside is set", (host) => {
-    expect(isInside(new URL(`https://${host}/`).hostname)).toBe(true);
+    expect(isPrivateHost(new URL(`https://${host}/`).hostname)).toBe(true);
     expect(() => checkAlerts(options(`https://${host}/`))).toThrow(/webhook 1 has a private network address/);
     expect(() => checkAlerts(options(`http://${host}/`, { allowInside: true }))).not.toThrow();
   });
   test.each(OUTSIDE)("accepts the public host %s over HTTPS only", (host) => {
-    expect(isInside(new URL(`https://${host}/`).hostname)).toBe(false);
+    expect(isPrivateHost(new URL(`https://${host}/`).hostname)).toBe(false);
     expect(() => checkAlerts(options(`https://${host}/`))).not.toThrow();
     expect(() => checkAlerts(options(`http://${host}/`))).toThrow(/https/);
   });
@@ -102,15 +102,15 @@ test.each([
     btoa("a secret, as it was before!"),
   ],
 ])("a Standard Webhooks receiver can verify the signature if the secret is %s", async (_, secret, theirs) => {
-  expect(verifies(theirs, "id.1.{}", await signatures(secret, "id.1.{}"))).toBe(true);
+  expect(verifies(theirs, "id.1.{}", await createSignatureHeader(secret, "id.1.{}"))).toBe(true);
 });
 
 test("a receiver that uses the raw secret as the HMAC key can verify the signature", async () => {
   const secret = "0123456789abcdef0123456789abcdef";
   const raw = `v1,${createHmac("sha256", secret).update("x").digest("base64")}`;
-  expect((await signatures(secret, "x")).split(" ")[0]).toBe(raw);
+  expect((await createSignatureHeader(secret, "x")).split(" ")[0]).toBe(raw);
 });
 
 test("no signature is produced if a whsec_ secret is not valid base64", async () => {
-  expect(await signatures("whsec_this is no base64 at all!", "x")).toBe("");
+  expect(await createSignatureHeader("whsec_this is no base64 at all!", "x")).toBe("");
 });

@@ -1,6 +1,6 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { hasFailed, type SeenJob } from "../inventory/jobs.ts";
-import { isLeadership, mayHideOlderHolder, type SeenLock } from "../inventory/lock-snapshot.ts";
+import { hasFailed, type JobSnapshot } from "../inventory/jobs.ts";
+import { isElectionLock, type LockSnapshot, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
   type Finding,
@@ -23,11 +23,11 @@ import {
  * wait  a live waiter has waited for waitedMs      none has waited half that long, so a slow queue alerts once
  */
 
-export interface Check {
+export interface CheckResult {
   readonly startedAt: number;
   readonly now: number;
-  readonly locks: readonly SeenLock[];
-  readonly jobs: readonly SeenJob[];
+  readonly locks: readonly LockSnapshot[];
+  readonly jobs: readonly JobSnapshot[];
   readonly tenant: string | undefined;
   readonly losses: readonly LockEventBody[];
   /** Whether all locks and all jobs were read. If not, a missing one may still exist. */
@@ -40,44 +40,47 @@ export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
  * `unwatched` means the problem is no longer monitored, because its job is gone or its rule is disabled. It doesn't
  * count as resolved.
  */
-export type State = "open" | "resolved" | "unwatched";
+export type ProblemState = "open" | "resolved" | "unwatched";
 
-export const HELD_MS = 3_600_000;
-export const WAITED_MS = 300_000;
+export const DEFAULT_HELD_MS = 3_600_000;
+export const DEFAULT_WAITED_MS = 300_000;
 /** Tolerance for database latency, which makes a holder's `since` vary between reads. */
-const SAME_HOLDER_MS = 1000;
+const SAME_HOLDER_TOLERANCE_MS = 1000;
 
 /** Returns all problems that warrant an alert, including those already reported. */
-export function findProblems({ now, locks, jobs }: Check, options: AlertsOptions): Finding[] {
-  const { heldMs = HELD_MS, waitedMs = WAITED_MS } = options;
-  const found: Finding[] = [];
+export function findProblems({ now, locks, jobs }: CheckResult, options: AlertsOptions): Finding[] {
+  const { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS } = options;
+  const problems: Finding[] = [];
   for (const job of jobs) {
-    const rule = findBrokenRule(job, options);
-    if (rule) found.push(jobProblem(rule, job, now));
+    const rule = findViolatedRule(job, options);
+    if (rule) problems.push(jobProblem(rule, job, now));
   }
-  for (const lock of locks.filter((one) => !isLeadership(one))) {
+  for (const lock of locks.filter((candidate) => !isElectionLock(candidate))) {
     const { holder, waitingSince } = lock;
     if (heldMs !== false && holder && now - holder.since >= heldMs)
-      found.push(heldProblem(lock, holder.since, now));
+      problems.push(heldProblem(lock, holder.since, now));
     if (waitedMs !== false && waitingSince !== undefined && now - waitingSince >= waitedMs)
-      found.push(waitedProblem(lock, waitingSince, now));
+      problems.push(waitedProblem(lock, waitingSince, now));
   }
-  return found;
+  return problems;
 }
 
-function findBrokenRule(job: SeenJob, { failed = true, overdue = true }: AlertsOptions): Rule | undefined {
+function findViolatedRule(
+  job: JobSnapshot,
+  { failed = true, overdue = true }: AlertsOptions,
+): Rule | undefined {
   if (overdue && job.overdue) return "overdue";
   return failed && hasFailed(job) ? "failed" : undefined;
 }
 
 export function findStates(
   open: readonly OpenProblem[],
-  check: Check,
+  check: CheckResult,
   options: AlertsOptions,
-): Map<string, State> {
+): Map<string, ProblemState> {
   if (open.length === 0) return new Map();
   const jobs = new Map(check.jobs.map((job) => [jobKey(job), job]));
-  const locks = new Map<string, SeenLock>();
+  const locks = new Map<string, LockSnapshot>();
   for (const lock of check.locks) locks.set(heldKey(lock), lock).set(waitedKey(lock), lock);
   const findState = (problem: OpenProblem) =>
     problem.rule === "failed" || problem.rule === "overdue"
@@ -88,26 +91,26 @@ export function findStates(
 
 function findJobState(
   { since }: OpenProblem,
-  job: SeenJob | undefined,
-  { complete }: Check,
+  job: JobSnapshot | undefined,
+  { complete }: CheckResult,
   options: AlertsOptions,
-): State {
+): ProblemState {
   if (!job) return complete.jobs ? "unwatched" : "open";
   const hasSucceeded = (job.lastSucceededAt ?? 0) > since;
-  return hasSucceeded && !findBrokenRule(job, options) ? "resolved" : "open";
+  return hasSucceeded && !findViolatedRule(job, options) ? "resolved" : "open";
 }
 
 function findLockState(
   { rule, since }: OpenProblem,
-  lock: SeenLock | undefined,
-  { now, complete }: Check,
-  { heldMs = HELD_MS, waitedMs = WAITED_MS }: AlertsOptions,
-): State {
+  lock: LockSnapshot | undefined,
+  { now, complete }: CheckResult,
+  { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS }: AlertsOptions,
+): ProblemState {
   const limitMs = rule === "held" ? heldMs : waitedMs;
   if (limitMs === false) return "unwatched";
   if (!lock) return complete.locks ? "resolved" : "open";
   if (rule === "waited") return now - (lock.waitingSince ?? now) >= limitMs / 2 ? "open" : "resolved";
   if (mayHideOlderHolder(lock)) return "open";
   const heldSince = lock.holder?.since ?? Infinity;
-  return heldSince <= since + SAME_HOLDER_MS || now - heldSince >= limitMs ? "open" : "resolved";
+  return heldSince <= since + SAME_HOLDER_TOLERANCE_MS || now - heldSince >= limitMs ? "open" : "resolved";
 }

@@ -2,21 +2,21 @@ import { OpenAPIHono } from "@hono/zod-openapi";
 import type { Context, Env, Hono, MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { secureHeaders } from "hono/secure-headers";
-import { signedIn } from "../accounts/authenticate.ts";
+import { requireAuth } from "../accounts/authenticate.ts";
 import type { ServiceApp, ServiceEnv } from "../instance/context.ts";
-import { toProblem, unexpected } from "../instance/errors.ts";
+import { formatUnexpectedError, toProblem } from "../instance/errors.ts";
 import { getService } from "../instance/service.ts";
-import { clientGone } from "../locks/delivery.ts";
+import { clientClosedResponse } from "../locks/delivery.ts";
 import type { LockServiceOptions } from "../options/options.ts";
 import { Problem } from "../problem.ts";
-import { drainRefusedBody, limitedBody } from "../validate.ts";
-import { answerUnknown, mountRoutes, refuseUnknown } from "./mount.ts";
-import { observed } from "./observe.ts";
-import { mountDocument } from "./openapi.ts";
+import { bodyLimit, drainRejectedBody } from "../validate.ts";
+import { handleUnmatchedRoute, mountRoutes, throwNotFound } from "./mount.ts";
+import { observeRequest } from "./observe.ts";
+import { mountOpenApiDocument } from "./openapi.ts";
 
 /** Paths the service handles. All others belong to the parent app. */
 const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
-const SIGNED_PATHS = ["/v1/*", "/metrics"];
+const AUTHENTICATED_PATHS = ["/v1/*", "/metrics"];
 
 /**
  * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it:
@@ -39,15 +39,15 @@ export function lockService<E extends Env = Env>(
     if (problem.code === "internal" && c.req.raw.signal.aborted) {
       // The client disconnected while sending its body, which isn't a service failure.
       c.error = undefined;
-      return clientGone();
+      return clientClosedResponse();
     }
     // If `onEvent` is set, it receives the error in a `trouble` event, so don't log it here.
     if (problem.code === "internal" && !c.get("options")?.onEvent)
-      console.error(`${new Date().toISOString()} ${unexpected(error)}`);
+      console.error(`${new Date().toISOString()} ${formatUnexpectedError(error)}`);
     return problem.toResponse();
   });
-  app.notFound(refuseUnknown);
-  const prepare: MiddlewareHandler<ServiceEnv> = async (c, next) => {
+  app.notFound(throwNotFound);
+  const setRequestContext: MiddlewareHandler<ServiceEnv> = async (c, next) => {
     c.set("arrivedAt", performance.now());
     const serviceOptions = getOptions(c as unknown as Context<E>);
     c.set("options", serviceOptions);
@@ -57,32 +57,32 @@ export function lockService<E extends Env = Env>(
   for (const path of PATHS)
     app.use(
       path,
-      drainRefusedBody,
+      drainRejectedBody,
       securityHeaders(),
-      uncached,
-      prepare,
-      observed,
+      disableCaching,
+      setRequestContext,
+      observeRequest,
       allowListedOrigins(),
-      wellFormedPath,
+      rejectMalformedPath,
     );
-  app.use("/livez", securityHeaders(), uncached);
-  for (const path of SIGNED_PATHS) app.use(path, signedIn, limitedBody);
+  app.use("/livez", securityHeaders(), disableCaching);
+  for (const path of AUTHENTICATED_PATHS) app.use(path, requireAuth, bodyLimit);
 
   mountRoutes(app);
-  mountDocument(app);
+  mountOpenApiDocument(app);
 
-  offerMethods(app);
-  for (const path of PATHS) app.all(path, answerUnknown);
+  rejectUnsupportedMethods(app);
+  for (const path of PATHS) app.all(path, handleUnmatchedRoute);
   return app as unknown as Hono<E>;
 }
 
-const uncached: MiddlewareHandler = async (c, next) => {
+const disableCaching: MiddlewareHandler = async (c, next) => {
   await next();
   c.res.headers.set("cache-control", "no-store");
 };
 
 /** Rejects paths that aren't valid UTF-8. Decoding them would map multiple URLs to the same name. */
-const wellFormedPath: MiddlewareHandler = async (c, next) => {
+const rejectMalformedPath: MiddlewareHandler = async (c, next) => {
   try {
     if (c.req.url.includes("%")) decodeURIComponent(new URL(c.req.url).pathname);
   } catch {
@@ -94,10 +94,10 @@ const wellFormedPath: MiddlewareHandler = async (c, next) => {
   await next();
 };
 
-const YEAR_S = 31_536_000;
+const YEAR_SECONDS = 31_536_000;
 
 /** If a browser displays an API response, it must not load, run, or embed anything. */
-const always = {
+const COMMON_SECURITY_HEADERS = {
   contentSecurityPolicy: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] },
   xFrameOptions: "DENY",
   overwrite: false,
@@ -105,46 +105,49 @@ const always = {
 
 function securityHeaders(): MiddlewareHandler {
   // HSTS applies to this host only, not its subdomains.
-  const https = secureHeaders({ ...always, strictTransportSecurity: `max-age=${YEAR_S}` });
-  const http = secureHeaders({ ...always, strictTransportSecurity: false });
+  const https = secureHeaders({
+    ...COMMON_SECURITY_HEADERS,
+    strictTransportSecurity: `max-age=${YEAR_SECONDS}`,
+  });
+  const http = secureHeaders({ ...COMMON_SECURITY_HEADERS, strictTransportSecurity: false });
   return (c, next) => (c.req.url.startsWith("https:") ? https : http)(c, next);
 }
 
 /** Returns 405 for unsupported methods on every path registered so far. */
-function offerMethods(app: ServiceApp): void {
+function rejectUnsupportedMethods(app: ServiceApp): void {
   const methods = new Map<string, Set<string>>();
   for (const { method, path } of app.routes) {
     if (method === "ALL") continue;
-    const known = methods.get(path) ?? new Set();
-    methods.set(path, known.add(method));
-    if (method === "GET") known.add("HEAD");
+    const allowedMethods = methods.get(path) ?? new Set();
+    methods.set(path, allowedMethods.add(method));
+    if (method === "GET") allowedMethods.add("HEAD");
   }
-  for (const [path, known] of methods) {
-    const allow = [...known].join(", ");
+  for (const [path, allowedMethods] of methods) {
+    const allow = [...allowedMethods].join(", ");
     app.all(path, () => {
       throw new Problem("method-not-allowed", `This path supports ${allow}.`, { headers: { allow } });
     });
   }
 }
 
-const DAY_S = 86_400;
+const DAY_SECONDS = 86_400;
 
 function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
   return (c, next) => {
-    const listed = c.get("service").options.allowedOrigins ?? [];
-    if (listed.length === 0) return next();
-    const isListed = (origin: string) =>
-      listed.includes(origin) || listed.includes(`${origin.replace(/:\d+$/, "")}:*`);
+    const allowedOrigins = c.get("service").options.allowedOrigins ?? [];
+    if (allowedOrigins.length === 0) return next();
+    const isAllowed = (origin: string) =>
+      allowedOrigins.includes(origin) || allowedOrigins.includes(`${origin.replace(/:\d+$/, "")}:*`);
     // This header lets a page detect HTTP/2. Over HTTP/2, browser tabs don't need to limit how many streams they open.
     const origin = c.req.header("origin");
-    if (origin !== undefined && isListed(origin)) c.res.headers.set("timing-allow-origin", origin);
+    if (origin !== undefined && isAllowed(origin)) c.res.headers.set("timing-allow-origin", origin);
     // Allow all request headers. Tracing adds many different ones, and none grants permissions.
     return cors({
-      origin: (origin) => (isListed(origin) ? origin : undefined),
+      origin: (origin) => (isAllowed(origin) ? origin : undefined),
       allowMethods: ["GET", "HEAD", "POST", "DELETE"],
       // Pages need these headers for retry delays and the reason a key was rejected. Everything else is in the body.
       exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
-      maxAge: DAY_S,
+      maxAge: DAY_SECONDS,
     })(c, next);
   };
 }

@@ -1,7 +1,7 @@
 import { routes, scopeOf } from "../../protocol/index.ts";
 import { listAudit } from "../accounts/audit.ts";
 import { createKey, listKeys, me, revokeKey } from "../accounts/key-routes.ts";
-import { checkName, needScope } from "../accounts/permissions.ts";
+import { checkName, requireScope } from "../accounts/permissions.ts";
 import { history } from "../history/find-events.ts";
 import { events } from "../history/live-stream.ts";
 import type { Handler, Handlers, Route, ServiceApp, ServiceContext } from "../instance/context.ts";
@@ -51,23 +51,23 @@ export function mountRoutes(app: ServiceApp): void {
 }
 
 type Params = Readonly<Record<string, string>>;
-type Answer = (c: ServiceContext, params: Params) => Promise<Response>;
+type RouteHandler = (c: ServiceContext, params: Params) => Promise<Response>;
 
 /**
- * Handlers by method and path. `answerUnknown` uses this to route a request when a proxy has decoded the slashes in its
+ * Handlers by method and path. `handleUnmatchedRoute` uses this to route a request when a proxy has decoded the slashes in its
  * lock or job name.
  */
-const answers = /* @__PURE__ */ new Map<string, Answer>();
+const routeHandlers = /* @__PURE__ */ new Map<string, RouteHandler>();
 
 function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
   const { params, query, body } = route.request ?? {};
   const schema = body?.content["application/json"]?.schema;
   app.openAPIRegistry.registerPath(route);
-  const answer: Answer = async (c, inPath) => {
-    needScope(c, scopeOf(route));
-    const { given, url } = givenNames(c.req.url, inPath);
+  const routeHandler: RouteHandler = async (c, pathParams) => {
+    requireScope(c, scopeOf(route));
+    const { rawParams, url } = resolvePathParams(c.req.url, pathParams);
     const input = {
-      params: params && check(params, given, "path"),
+      params: params && check(params, rawParams, "path"),
       query: query && readQuery(url, query),
     };
     const { name } = (input.params ?? {}) as { name?: string };
@@ -77,23 +77,26 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
     }
     return handler(c, { ...input, body: schema && (await readBody(c.req.raw, schema)) } as never);
   };
-  answers.set(`${route.method} ${route.path}`, answer);
+  routeHandlers.set(`${route.method} ${route.path}`, routeHandler);
   // Use plain `:name` parameters. A regex on even one of them would stop Hono from using its fast router for any route.
-  app.on(route.method, route.path.replace(/\{(\w+)\}/, ":$1"), (c) => answer(c, c.req.param()));
+  app.on(route.method, route.path.replace(/\{(\w+)\}/, ":$1"), (c) => routeHandler(c, c.req.param()));
 }
 
 /**
  * Returns the path parameters and URL. If the name in the path is `-`, moves the real name out of the query. Clients
  * use that form because proxies may rewrite paths but not queries.
  */
-function givenNames(url: string, inPath: Params): { readonly given: Params; readonly url: string } {
-  const [parameter] = Object.keys(inPath);
-  if (parameter === undefined || inPath[parameter] !== "-") return { given: inPath, url };
-  const rest = new URL(url);
-  const name = rest.searchParams.get(parameter);
-  if (name === null) return { given: inPath, url };
-  rest.searchParams.delete(parameter);
-  return { given: { ...inPath, [parameter]: name }, url: rest.href };
+function resolvePathParams(
+  url: string,
+  pathParams: Params,
+): { readonly rawParams: Params; readonly url: string } {
+  const [parameter] = Object.keys(pathParams);
+  if (parameter === undefined || pathParams[parameter] !== "-") return { rawParams: pathParams, url };
+  const parsedUrl = new URL(url);
+  const name = parsedUrl.searchParams.get(parameter);
+  if (name === null) return { rawParams: pathParams, url };
+  parsedUrl.searchParams.delete(parameter);
+  return { rawParams: { ...pathParams, [parameter]: name }, url: parsedUrl.href };
 }
 
 /**
@@ -101,24 +104,27 @@ function givenNames(url: string, inPath: Params): { readonly given: Params; read
  * empty. Identifies the intended route from the method and the path suffix, and calls that route's handler. If the name
  * is empty, the handler rejects it as invalid.
  */
-export async function answerUnknown(c: ServiceContext): Promise<Response> {
+export async function handleUnmatchedRoute(c: ServiceContext): Promise<Response> {
   const method = c.req.method === "HEAD" ? "get" : c.req.method.toLowerCase();
   const { pathname } = new URL(c.req.url);
   for (const route of Object.values(routes) as Route[]) {
-    const [before = "", parameter = "", after = ""] = route.path.split(/\{(name|job)\}/);
-    const start = pathname.indexOf(before) + before.length;
-    const name = pathname.slice(start, pathname.length - after.length);
-    const isMeant =
-      route.method === method && parameter !== "" && pathname.includes(before) && pathname.endsWith(after);
-    const isName = name === "" ? after !== "" : /^[^/]+(\/[^/]+)+$/.test(name);
-    if (!isMeant || !isName) continue;
+    const [pathPrefix = "", parameter = "", pathSuffix = ""] = route.path.split(/\{(name|job)\}/);
+    const start = pathname.indexOf(pathPrefix) + pathPrefix.length;
+    const name = pathname.slice(start, pathname.length - pathSuffix.length);
+    const matchesRoute =
+      route.method === method &&
+      parameter !== "" &&
+      pathname.includes(pathPrefix) &&
+      pathname.endsWith(pathSuffix);
+    const isNameCandidate = name === "" ? pathSuffix !== "" : /^[^/]+(\/[^/]+)+$/.test(name);
+    if (!matchesRoute || !isNameCandidate) continue;
     c.set("route", route.path);
-    const answer = answers.get(`${method} ${route.path}`);
-    if (answer) return answer(c, { [parameter]: decodeURIComponent(name) });
+    const routeHandler = routeHandlers.get(`${method} ${route.path}`);
+    if (routeHandler) return routeHandler(c, { [parameter]: decodeURIComponent(name) });
   }
-  return refuseUnknown();
+  return throwNotFound();
 }
 
-export function refuseUnknown(): never {
+export function throwNotFound(): never {
   throw new Problem("not-found", "No route matches this path. GET /openapi.json lists all routes.");
 }

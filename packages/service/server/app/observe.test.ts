@@ -2,7 +2,7 @@ import type { Hono } from "hono";
 import { afterEach, expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
 import { jsonLogs, type RequestEvent, type ServiceEvent } from "../options/events.ts";
-import { AS_OPERATOR, complete, OPERATOR, send, testService } from "../test-service.ts";
+import { AS_OPERATOR, OPERATOR_KEY, send, sendAndWait, testService } from "../test-service.ts";
 import { lockService } from "./lock-service.ts";
 import { parseTraceparent } from "./observe.ts";
 
@@ -12,8 +12,9 @@ afterEach(() => vi.restoreAllMocks());
 function reported() {
   const events: ServiceEvent[] = [];
   const app: Hono = lockService({ ...service.options(), onEvent: (event) => void events.push(event) });
-  const get = (path: string, token?: string) => complete(app, "GET", path, token ? { token } : {});
-  const post = (path: string, body: object, headers = {}) => complete(app, "POST", path, { body, headers });
+  const get = (path: string, token?: string) => sendAndWait(app, "GET", path, token ? { token } : {});
+  const post = (path: string, body: object, headers = {}) =>
+    sendAndWait(app, "POST", path, { body, headers });
   const requests = () => events.filter((event): event is RequestEvent => event.type === "request");
   return { app, get, post, events, requests };
 }
@@ -70,7 +71,7 @@ test("lock events are recorded in the history, and neither the history nor onEve
   await post("/v1/locks/a/release", { owner, attemptId, fence });
   await post("/v1/locks/a/release", { owner, attemptId: "attempt-that-had-no-lease" });
   await post("/v1/locks/a/acquire", { waitMs: 0 });
-  await complete(app, "DELETE", "/v1/locks/a", { body: { reason: "it hangs" } });
+  await sendAndWait(app, "DELETE", "/v1/locks/a", { body: { reason: "it hangs" } });
 
   const { text, json } = await get("/v1/history");
   const recorded = (json as HistoryBody).events;
@@ -79,7 +80,7 @@ test("lock events are recorded in the history, and neither the history nor onEve
   expect(recorded.at(-1)).toMatchObject({ actor: "operator", reason: "it hangs" });
   const [first] = recorded;
   expect(first).toMatchObject({ type: "acquired", fence, waitedMs: 0 });
-  for (const secret of [owner, attemptId, OPERATOR]) {
+  for (const secret of [owner, attemptId, OPERATOR_KEY]) {
     expect(text).not.toContain(secret);
     expect(JSON.stringify(events)).not.toContain(secret);
   }

@@ -1,26 +1,26 @@
 import { matchedEntries, notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
-import { auditRefusal } from "../accounts/audit.ts";
-import { noteUse } from "../accounts/last-used.ts";
-import { checkSometimes } from "../alerts/check.ts";
-import { processSometimes } from "../history/processing.ts";
+import { auditRejection } from "../accounts/audit.ts";
+import { recordKeyUse } from "../accounts/last-used.ts";
+import { checkAlertsIfDue } from "../alerts/check.ts";
+import { processHistoryIfDue } from "../history/processing.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
-import { toProblem, unexpected } from "../instance/errors.ts";
+import { formatUnexpectedError, toProblem } from "../instance/errors.ts";
 import { tenantContext } from "../instance/tenant.ts";
 
 const MAX_NAME_LENGTH = 512;
 
-export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
+export const observeRequest: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   await next();
-  if (c.get("service") !== undefined) auditRefusal(c);
+  if (c.get("service") !== undefined) auditRejection(c);
   // Don't start background work during shutdown, which would have to wait for it.
   const isStopping = c.get("options")?.stopping?.aborted === true;
   const { alerts } = c.get("options") ?? {};
-  if (c.get("service") !== undefined && alerts && !isStopping) checkSometimes(tenantContext(c), alerts);
+  if (c.get("service") !== undefined && alerts && !isStopping) checkAlertsIfDue(tenantContext(c), alerts);
   if (c.get("principal") !== undefined && !isStopping) {
-    processSometimes(c);
-    noteUse(c);
+    processHistoryIfDue(c);
+    recordKeyUse(c);
   }
   const { onEvent } = c.get("options") ?? {};
   if (onEvent === undefined) return;
@@ -32,7 +32,7 @@ export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
     principal: c.get("principal")?.id,
     tenant: c.get("principal")?.tenant,
   };
-  const answer = {
+  const responseInfo = {
     status: c.res.status,
     durationMs: Math.round(performance.now() - c.get("arrivedAt")),
     name: (c.get("name") ?? c.req.param("name"))?.slice(0, MAX_NAME_LENGTH),
@@ -40,16 +40,16 @@ export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   notify(onEvent, {
     type: "request",
     ...requestInfo,
-    ...answer,
+    ...responseInfo,
     scheme: c.req.url.startsWith("https:") ? "https" : "http",
     code,
     traceparent: parseTraceparent(c.req.header("traceparent")),
   });
   if (code === "unauthorized" || code === "forbidden" || code === "rate-limited")
-    notify(onEvent, { type: "refused", ...requestInfo, ...answer, code, reason });
+    notify(onEvent, { type: "refused", ...requestInfo, ...responseInfo, code, reason });
   // Report server errors as trouble, except `stopping`, because rejecting waiters during shutdown is expected.
   if (code !== undefined && code !== "stopping" && PROBLEMS[code].status >= 500)
-    notify(onEvent, { type: "trouble", during: "request", ...requestInfo, ...answer, code, reason });
+    notify(onEvent, { type: "trouble", during: "request", ...requestInfo, ...responseInfo, code, reason });
 };
 
 function describeFailure(error: Error | undefined): {
@@ -58,7 +58,7 @@ function describeFailure(error: Error | undefined): {
 } {
   if (error === undefined) return {};
   const { code, logMessage } = toProblem(error);
-  return { code, message: code === "internal" ? unexpected(error) : logMessage };
+  return { code, message: code === "internal" ? formatUnexpectedError(error) : logMessage };
 }
 
 /** Returns the OpenAPI route pattern. It ends with `*` if no route matched. */
@@ -74,6 +74,6 @@ const TRACEPARENT = /^(?!ff)([\da-f]{2})-(?!0{32})[\da-f]{32}-(?!0{16})[\da-f]{1
 
 /** Returns only the version 00 fields (W3C Trace Context, "Versioning of traceparent"), or undefined if malformed. */
 export function parseTraceparent(header = ""): string | undefined {
-  const [known, version, more] = TRACEPARENT.exec(header) ?? [];
-  return version === "00" && more !== undefined ? undefined : known;
+  const [standardFields, version, extraFields] = TRACEPARENT.exec(header) ?? [];
+  return version === "00" && extraFields !== undefined ? undefined : standardFields;
 }

@@ -14,7 +14,7 @@ const INFO = {
   license: { name: "MIT", identifier: "MIT" },
 };
 
-export function mountDocument(app: ServiceApp): void {
+export function mountOpenApiDocument(app: ServiceApp): void {
   const registry = app.openAPIRegistry;
   registry.registerComponent("securitySchemes", "key", {
     type: "http",
@@ -52,8 +52,8 @@ function describeDefaults(schema: unknown): void {
       key === "properties" ? Object.values<{ default?: unknown; description?: string }>(value) : [];
     for (const field of fields) {
       if (field.default === undefined) continue;
-      const { description, default: usual } = field;
-      field.description = `${description ? `${description} ` : ""}Default: ${JSON.stringify(usual)}.`;
+      const { description, default: defaultValue } = field;
+      field.description = `${description ? `${description} ` : ""}Default: ${JSON.stringify(defaultValue)}.`;
       delete field.default;
     }
     describeDefaults(value);

@@ -1,17 +1,17 @@
 // Each history write publishes a message listing the locks that changed.
 
 /** Means that any lock may have changed. Earlier versions send only this. */
-const ANY = "1";
+const ANY_LOCK_CHANGED = "1";
 /** Subscribers reject messages much longer than this. */
 const MAX_LENGTH = 16_000;
 
-export function announcement(names: readonly string[]): string {
+export function encodeAnnouncement(names: readonly string[]): string {
   const text = JSON.stringify([...new Set(names)]);
-  return text.length > MAX_LENGTH ? ANY : text;
+  return text.length > MAX_LENGTH ? ANY_LOCK_CHANGED : text;
 }
 
 /** Returns `undefined` if any lock may have changed. */
-export function announcedNames(message: string): readonly string[] | undefined {
+export function parseAnnouncement(message: string): readonly string[] | undefined {
   try {
     const names: unknown = JSON.parse(message);
     return Array.isArray(names) ? names : undefined;

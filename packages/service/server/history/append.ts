@@ -1,8 +1,8 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { announcement } from "./announcements.ts";
-import { increments } from "./counters.ts";
+import { encodeAnnouncement } from "./announcements.ts";
+import { counterIncrements } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
 
 // Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. If
@@ -13,49 +13,51 @@ type Event = Omit<LockEventBody, "id">;
 type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
 
 /** How often a history's TTL is refreshed. Short TTLs are refreshed more often. */
-const RENEWED_MS = 3_600_000;
-const LOSSES: ReadonlySet<Event["type"]> = new Set(["expired", "lost", "broken"]);
+const TTL_REFRESH_INTERVAL_MS = 3_600_000;
+const LOSS_EVENT_TYPES: ReadonlySet<Event["type"]> = new Set(["expired", "lost", "broken"]);
 const MAX_LOSSES = 200;
 
-const renewals = /* @__PURE__ */ mapPerService<number>(1000);
+const ttlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
 export async function appendEvents(context: TenantContext, events: readonly Event[]): Promise<void> {
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;
-  const renewedAt = renewals(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
-  const renews = Date.now() - renewedAt >= Math.min(RENEWED_MS, keepMs / 10);
-  const counts = [...increments(events)];
+  const refreshedAt = ttlRefreshTimes(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
+  const refreshTtl = Date.now() - refreshedAt >= Math.min(TTL_REFRESH_INTERVAL_MS, keepMs / 10);
+  const counts = [...counterIncrements(events)];
   const pipeline = db.redis.pipeline();
-  for (const [field, by] of counts) pipeline.hincrby(keys.counters, field, by);
-  addToStream(context, pipeline, events, renews);
-  const losses = events.filter(({ type }) => LOSSES.has(type));
-  for (const event of losses) pipeline.xadd(keys.latestLosses, "*", toFields(event), atMost(MAX_LOSSES));
+  for (const [field, amount] of counts) pipeline.hincrby(keys.counters, field, amount);
+  addToStream(context, pipeline, events, refreshTtl);
+  const losses = events.filter(({ type }) => LOSS_EVENT_TYPES.has(type));
+  for (const event of losses)
+    pipeline.xadd(keys.latestLosses, "*", toFields(event), maxLengthOption(MAX_LOSSES));
   if (losses.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);
-  const replies = await send(context, pipeline, renews);
-  if (renews) return;
+  const replies = await send(context, pipeline, refreshTtl);
+  if (refreshTtl) return;
 
-  const missed = events.filter((_, i) => replies[counts.length + i] === null);
-  const mayBeNewHash = counts.every(([, by], i) => Number(replies[i]) === by);
-  if (missed.length > 0) await send(context, addToStream(context, db.redis.pipeline(), missed, true), true);
+  const unwrittenEvents = events.filter((_, i) => replies[counts.length + i] === null);
+  const mayBeNewHash = counts.every(([, amount], i) => Number(replies[i]) === amount);
+  if (unwrittenEvents.length > 0)
+    await send(context, addToStream(context, db.redis.pipeline(), unwrittenEvents, true), true);
   else if (mayBeNewHash) await db.redis.pexpire(keys.counters, keepMs);
 }
 
 /**
- * @param renews - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
+ * @param refreshTtl - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
  * stream and replies `null` for each event.
  */
 function addToStream(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
   events: readonly Event[],
-  renews: boolean,
+  refreshTtl: boolean,
 ): Pipeline {
   const { events: max, keepMs } = service.options.history;
   for (const event of events)
-    pipeline.xadd(keys.events, "*", toFields(event), { ...atMost(max), nomkStream: !renews });
+    pipeline.xadd(keys.events, "*", toFields(event), { ...maxLengthOption(max), nomkStream: !refreshTtl });
   // This message only wakes the followers. They read the events from the stream, so they never miss or duplicate any.
-  pipeline.publish(keys.events, announcement(events.map(({ name }) => name)));
-  if (!renews) return pipeline;
+  pipeline.publish(keys.events, encodeAnnouncement(events.map(({ name }) => name)));
+  if (!refreshTtl) return pipeline;
   pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: Date.now() - keepMs });
   for (const key of [keys.events, keys.counters]) pipeline.pexpire(key, keepMs);
   return pipeline;
@@ -65,14 +67,15 @@ function addToStream(
 async function send(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
-  renews: boolean,
+  refreshTtl: boolean,
 ): Promise<unknown[]> {
-  if (renews) renewals(service).set(keys.events, Date.now());
+  if (refreshTtl) ttlRefreshTimes(service).set(keys.events, Date.now());
   return pipeline.exec<unknown[]>().catch((error) => {
-    renewals(service).delete(keys.events);
+    ttlRefreshTimes(service).delete(keys.events);
     throw error;
   });
 }
 
 const toFields = (event: Event) => ({ [EVENT_FIELD]: JSON.stringify(event) });
-const atMost = (threshold: number) => ({ trim: { type: "MAXLEN", comparison: "~", threshold } }) as const;
+const maxLengthOption = (threshold: number) =>
+  ({ trim: { type: "MAXLEN", comparison: "~", threshold } }) as const;

@@ -1,5 +1,5 @@
 import { type LockEventBody, lockEvent } from "../../protocol/index.ts";
-import { family, type Labels, sample } from "../prometheus.ts";
+import { formatMetricFamily, formatSample, type Labels } from "../prometheus.ts";
 
 /**
  * Counters live in a Redis hash because isolates share only the database. An event with a duration updates a histogram
@@ -9,54 +9,59 @@ import { family, type Labels, sample } from "../prometheus.ts";
 type EventType = LockEventBody["type"];
 
 /** Upper bounds of the histogram buckets in milliseconds, for waits and holds. */
-export const BOUNDS = [
+export const BUCKET_BOUNDS_MS = [
   5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000, 30_000, 60_000, 300_000, 3_600_000,
 ] as const;
 
-const field = {
+const counterField = {
   count: (type: EventType) => `n:${type}`,
   bucket: (type: EventType, bound: number | "inf") => `b:${type}:${bound}`,
   sum: (type: EventType) => `s:${type}`,
 };
 
-export function increments(
+export function counterIncrements(
   events: readonly Pick<LockEventBody, "type" | "waitedMs" | "heldMs">[],
 ): Map<string, number> {
-  const added = new Map<string, number>();
-  const add = (name: string, by: number) => {
-    if (by > 0) added.set(name, (added.get(name) ?? 0) + by);
+  const amountByField = new Map<string, number>();
+  const add = (name: string, amount: number) => {
+    if (amount > 0) amountByField.set(name, (amountByField.get(name) ?? 0) + amount);
   };
   for (const { type, heldMs, waitedMs } of events) {
     const durationMs = heldMs ?? waitedMs;
-    if (durationMs === undefined) add(field.count(type), 1);
+    if (durationMs === undefined) add(counterField.count(type), 1);
     else {
-      add(field.bucket(type, BOUNDS.find((bound) => durationMs <= bound) ?? "inf"), 1);
-      add(field.sum(type), durationMs);
+      add(counterField.bucket(type, BUCKET_BOUNDS_MS.find((bound) => durationMs <= bound) ?? "inf"), 1);
+      add(counterField.sum(type), durationMs);
     }
   }
-  return added;
+  return amountByField;
 }
 
-interface Counted {
+interface EventCounts {
   readonly total: number;
   /**
-   * For each bound in `BOUNDS`, the number of events that took at most that long. `timed`, below, is the total number
+   * For each bound in `BUCKET_BOUNDS_MS`, the number of events that took at most that long. `timed`, below, is the total number
    * of events that have a duration.
    */
-  readonly atMost: readonly number[];
-  readonly timed: number;
+  readonly bucketCounts: readonly number[];
+  readonly durationCount: number;
   readonly sumMs: number;
 }
 
-function counted(fields: ReadonlyMap<string, number>, type: EventType): Counted {
+function readEventCounts(fields: ReadonlyMap<string, number>, type: EventType): EventCounts {
   const read = (name: string) => fields.get(name) ?? 0;
-  let timed = 0;
-  const atMost = BOUNDS.map((bound) => {
-    timed += read(field.bucket(type, bound));
-    return timed;
+  let durationCount = 0;
+  const bucketCounts = BUCKET_BOUNDS_MS.map((bound) => {
+    durationCount += read(counterField.bucket(type, bound));
+    return durationCount;
   });
-  timed += read(field.bucket(type, "inf"));
-  return { total: timed + read(field.count(type)), atMost, timed, sumMs: read(field.sum(type)) };
+  durationCount += read(counterField.bucket(type, "inf"));
+  return {
+    total: durationCount + read(counterField.count(type)),
+    bucketCounts,
+    durationCount,
+    sumMs: read(counterField.sum(type)),
+  };
 }
 
 /** `tenant` is empty for the operator's own locks. */
@@ -65,33 +70,46 @@ export interface TenantCounters {
   readonly fields: ReadonlyMap<string, number>;
 }
 
-export function exposition(tenants: readonly TenantCounters[]): string {
-  const events = "holdfast_lock_events_total";
+export function formatCounters(tenants: readonly TenantCounters[]): string {
+  const eventsMetric = "holdfast_lock_events_total";
   const totals = tenants.flatMap(({ tenant, fields }) =>
-    lockEvent.shape.type.options.map((type) => sample(events, { tenant, type }, counted(fields, type).total)),
+    lockEvent.shape.type.options.map((type) =>
+      formatSample(eventsMetric, { tenant, type }, readEventCounts(fields, type).total),
+    ),
   );
   const histogram = (metric: string, help: string, outcomes: readonly EventType[]) => {
     const samples = tenants.flatMap(({ tenant, fields }) =>
-      outcomes.flatMap((outcome) => buckets(metric, { tenant, outcome }, counted(fields, outcome))),
+      outcomes.flatMap((outcome) =>
+        histogramSamples(metric, { tenant, outcome }, readEventCounts(fields, outcome)),
+      ),
     );
-    return family(metric, "histogram", help, samples);
+    return formatMetricFamily(metric, "histogram", help, samples);
   };
-  const waits = "Time spent waiting for locks, whether or not they were acquired.";
-  const holds = "How long leases were held, by outcome.";
+  const waitHelp = "Time spent waiting for locks, whether or not they were acquired.";
+  const holdHelp = "How long leases were held, by outcome.";
   return (
-    family(events, "counter", "Lock events for requests made through this service.", totals) +
-    histogram("holdfast_lock_wait_seconds", waits, ["acquired", "timed-out"]) +
-    histogram("holdfast_lock_hold_seconds", holds, ["released", "expired", "lost", "broken"])
+    formatMetricFamily(
+      eventsMetric,
+      "counter",
+      "Lock events for requests made through this service.",
+      totals,
+    ) +
+    histogram("holdfast_lock_wait_seconds", waitHelp, ["acquired", "timed-out"]) +
+    histogram("holdfast_lock_hold_seconds", holdHelp, ["released", "expired", "lost", "broken"])
   );
 }
 
-function buckets(metric: string, labels: Labels, { atMost, timed, sumMs }: Counted): string[] {
+function histogramSamples(
+  metric: string,
+  labels: Labels,
+  { bucketCounts, durationCount, sumMs }: EventCounts,
+): string[] {
   return [
-    ...BOUNDS.map((bound, i) =>
-      sample(`${metric}_bucket`, { ...labels, le: String(bound / 1000) }, atMost[i] ?? 0),
+    ...BUCKET_BOUNDS_MS.map((bound, i) =>
+      formatSample(`${metric}_bucket`, { ...labels, le: String(bound / 1000) }, bucketCounts[i] ?? 0),
     ),
-    sample(`${metric}_bucket`, { ...labels, le: "+Inf" }, timed),
-    sample(`${metric}_sum`, labels, sumMs / 1000),
-    sample(`${metric}_count`, labels, timed),
+    formatSample(`${metric}_bucket`, { ...labels, le: "+Inf" }, durationCount),
+    formatSample(`${metric}_sum`, labels, sumMs / 1000),
+    formatSample(`${metric}_count`, labels, durationCount),
   ];
 }

@@ -1,10 +1,10 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { mayName } from "../accounts/permissions.ts";
+import { canAccessName } from "../accounts/permissions.ts";
 import { awaitReply, findField, readStored } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import type { Principal } from "../options/options.ts";
 
-export const PAGE = 1000;
+export const PAGE_SIZE = 1000;
 export const EVENT_FIELD = "e";
 
 type Database = Pick<Service, "redis">;
@@ -12,8 +12,8 @@ type Database = Pick<Service, "redis">;
 export type Entries = readonly (readonly [id: string, fields: readonly string[]])[];
 
 /** Returns raw entries. Despite its types, the client doesn't convert them. */
-async function readEntries(asked: Promise<unknown>): Promise<Entries> {
-  return (await awaitReply(asked)) as Entries;
+async function readEntries(pendingReply: Promise<unknown>): Promise<Entries> {
+  return (await awaitReply(pendingReply)) as Entries;
 }
 
 /** Returns the events after an ID, oldest first. `full` means there may be more. */
@@ -25,7 +25,7 @@ export async function eventsAfter(
 ): Promise<{ events: LockEventBody[]; last: string; full: boolean }> {
   const entries = await readEntries(redis.xrange(key, `(${id}`, "+", max));
   return {
-    events: eventsIn(entries),
+    events: decodeEvents(entries),
     last: entries.at(-1)?.[0] ?? id,
     full: entries.length === max,
   };
@@ -37,34 +37,34 @@ export async function latestId({ redis }: Database, key: string): Promise<string
 }
 
 /** Whether entries after this ID may have been trimmed. */
-export async function isForgotten({ redis }: Database, key: string, id: string): Promise<boolean> {
+export async function mayBeTrimmedAfter({ redis }: Database, key: string, id: string): Promise<boolean> {
   const [oldest] = await readEntries(redis.xrange(key, "-", "+", 1));
   return oldest !== undefined && isAfter(oldest[0], id);
 }
 
 export function isAfter(a: string, b: string): boolean {
-  const [aMs = 0n, aNth = 0n] = a.split("-").map(BigInt);
-  const [bMs = 0n, bNth = 0n] = b.split("-").map(BigInt);
-  return aMs > bMs || (aMs === bMs && aNth > bNth);
+  const [aMs = 0n, aSequence = 0n] = a.split("-").map(BigInt);
+  const [bMs = 0n, bSequence = 0n] = b.split("-").map(BigInt);
+  return aMs > bMs || (aMs === bMs && aSequence > bSequence);
 }
 
-export interface PageBack {
+export interface EventPage {
   readonly events: LockEventBody[];
   readonly from: string;
   readonly isLast: boolean;
 }
 
-export async function* pagesBack(
+export async function* readPagesBackward(
   { redis }: Database,
   key: string,
   since: number,
-  size: number = PAGE,
-): AsyncGenerator<PageBack> {
+  size: number = PAGE_SIZE,
+): AsyncGenerator<EventPage> {
   for (let end = "+"; ; ) {
     const entries = await readEntries(redis.xrevrange(key, end, String(since), size));
     const from = entries.at(-1)?.[0] ?? "0-0";
     const isLast = entries.length < size;
-    yield { events: eventsIn(entries), from, isLast };
+    yield { events: decodeEvents(entries), from, isLast };
     if (isLast) return;
     end = `(${from}`;
   }
@@ -77,14 +77,14 @@ export async function latestEvents(
   max: number,
 ): Promise<LockEventBody[]> {
   const found: LockEventBody[] = [];
-  for await (const { events } of pagesBack(db, key, since, Math.min(max, PAGE))) {
+  for await (const { events } of readPagesBackward(db, key, since, Math.min(max, PAGE_SIZE))) {
     found.push(...events);
     if (found.length >= max) break;
   }
   return found.slice(0, max);
 }
 
-export function eventsIn(entries: Entries): LockEventBody[] {
+export function decodeEvents(entries: Entries): LockEventBody[] {
   return entries.flatMap(decode);
 }
 
@@ -107,5 +107,5 @@ export function createFilter(
   return (event) =>
     (name === undefined || event.name === name) &&
     event.name.startsWith(prefix) &&
-    mayName(principal, event.name);
+    canAccessName(principal, event.name);
 }

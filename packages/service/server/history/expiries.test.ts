@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { AuditEntry, HistoryBody, LockEventBody, OverviewBody } from "../../protocol/index.ts";
 import { attemptHash } from "../digest.ts";
-import { fenceAt, type LockApp, lockApp, SOON, testService } from "../test-service.ts";
-import type { Recorded } from "./record.ts";
+import { fenceAt, type LockApp, lockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
+import type { EventInput } from "./record.ts";
 
 const service = testService();
 const history = async (app: LockApp, name: string): Promise<LockEventBody[]> =>
@@ -12,7 +12,7 @@ const expiredCount = async (app: LockApp) =>
   Number(
     /events_total\{tenant="",type="expired"\} (\d+)/.exec(await app.call<string>("GET", "/metrics"))?.[1],
   );
-const over = (name: string, attempt: string, more: Partial<Recorded> = {}): Recorded => {
+const over = (name: string, attempt: string, more: Partial<EventInput> = {}): EventInput => {
   const now = Date.now();
   const fence = fenceAt(now - 10_000);
   return {
@@ -29,7 +29,7 @@ const over = (name: string, attempt: string, more: Partial<Recorded> = {}): Reco
 };
 const recording =
   (app: LockApp) =>
-  (...events: Recorded[]) =>
+  (...events: EventInput[]) =>
     app.record(events);
 
 test("a crashed holder's expiry is listed before the next acquire, and reaches the overview, metrics, and onEvent", async () => {
@@ -43,7 +43,7 @@ test("a crashed holder's expiry is listed before the next acquire, and reaches t
 
   await vi.waitFor(
     async () => expect(await types(app, "job")).toEqual(["acquired", "expired", "acquired"]),
-    SOON,
+    WAIT_OPTIONS,
   );
   const [, expired] = await history(app, "job");
   expect(expired).toMatchObject({
@@ -103,7 +103,7 @@ test("concurrent checks record each lease expiry once, and skip released and for
 test("a released lease is not counted as expired, even if its events are read late or out of order", async () => {
   const app = lockApp(service.options());
   const record = recording(app);
-  const released = (attempt: string): Recorded => ({ type: "released", name: `n-${attempt}`, attempt });
+  const released = (attempt: string): EventInput => ({ type: "released", name: `n-${attempt}`, attempt });
   const many = Array.from({ length: 1500 }, (_, i) => `${i}`);
   // More events than one step reads, with all the releases last.
   await record(...many.map((attempt) => over(`n-${attempt}`, attempt)), ...many.map(released));
@@ -116,7 +116,7 @@ test("a released lease is not counted as expired, even if its events are read la
   expect(await expiredCount(app)).toBe(0);
   // The same attempt acquires another lease, which is then lost.
   await record(over("n-early", "early", { fence: fenceAt(Date.now()), expiresAt: Date.now() - 4000 }));
-  await vi.waitFor(async () => expect(await expiredCount(app)).toBe(1), SOON);
+  await vi.waitFor(async () => expect(await expiredCount(app)).toBe(1), WAIT_OPTIONS);
 }, 60_000);
 
 test("a lease expiry that is detected late is dated at the time the next holder acquired the lock", async () => {

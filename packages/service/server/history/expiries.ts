@@ -4,11 +4,11 @@ import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
 import type { Hold, Holds } from "./held-leases.ts";
-import { withServedRenewals, withStoredRenewal } from "./renewals.ts";
+import { withLocalRenewals, withStoredRenewal } from "./renewals.ts";
 import type { NewEvent } from "./write-events.ts";
 
 /** Maximum number of locks checked for expired leases per step. */
-export const MAX_DUE = 50;
+export const MAX_LOCKS_PER_STEP = 50;
 /**
  * How long to wait before treating a lease as expired. A last-moment release is only recorded after its response is
  * sent, and even later if the database is slow.
@@ -21,41 +21,44 @@ export const GRACE_MS = 3000;
  */
 export async function findExpired(
   context: TenantContext,
-  open: ReadonlyMap<string, Holds>,
+  openHolds: ReadonlyMap<string, Holds>,
   expiredBefore: number,
 ) {
-  const isOver = ({ expiresAt }: Hold) => expiresAt <= expiredBefore;
-  const holds = new Map([...open].map(([name, stored]) => [name, withServedRenewals(context, name, stored)]));
-  const overdue = [...holds].filter(([, leases]) => [...leases.values()].some(isOver));
+  const isExpired = ({ expiresAt }: Hold) => expiresAt <= expiredBefore;
+  const holds = new Map(
+    [...openHolds].map(([name, stored]) => [name, withLocalRenewals(context, name, stored)]),
+  );
+  const overdue = [...holds].filter(([, leases]) => [...leases.values()].some(isExpired));
   const expired: NewEvent[] = [];
   await Promise.all(
-    overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
-      const ends = await currentEnds(context, name).catch(ignoreUnreadable);
+    overdue.slice(0, MAX_LOCKS_PER_STEP).map(async ([name, previousHolds]) => {
+      const expiryByHolder = await readCurrentExpiries(context, name).catch(ignoreUnreadable);
       // If a lock can't be read, stop tracking its leases so it doesn't block the checks of other locks.
-      if (ends === undefined) return void holds.set(name, new Map());
-      const after = new Map<string, Hold>();
-      const isGone = (hash: string, hold: Hold) => !ends.has(hash) && isOver(hold) && ends.size < MAX_HOLDERS;
-      const latest = await Promise.all(
-        [...before].map(
+      if (expiryByHolder === undefined) return void holds.set(name, new Map());
+      const remainingHolds = new Map<string, Hold>();
+      const hasEnded = (hash: string, hold: Hold) =>
+        !expiryByHolder.has(hash) && isExpired(hold) && expiryByHolder.size < MAX_HOLDERS;
+      const latestHolds = await Promise.all(
+        [...previousHolds].map(
           async ([hash, hold]) =>
-            [hash, isGone(hash, hold) ? await withStoredRenewal(context, name, hash, hold) : hold] as const,
+            [hash, hasEnded(hash, hold) ? await withStoredRenewal(context, name, hash, hold) : hold] as const,
         ),
       );
-      for (const [hash, hold] of latest) {
-        if (isGone(hash, hold)) expired.push(expiredEvent(name, hash, hold));
-        else after.set(hash, { ...hold, expiresAt: ends.get(hash) ?? hold.expiresAt });
+      for (const [hash, hold] of latestHolds) {
+        if (hasEnded(hash, hold)) expired.push(expiredEvent(name, hash, hold));
+        else remainingHolds.set(hash, { ...hold, expiresAt: expiryByHolder.get(hash) ?? hold.expiresAt });
       }
-      holds.set(name, after);
+      holds.set(name, remainingHolds);
     }),
   );
-  return { holds, expired, more: overdue.length > MAX_DUE };
+  return { holds, expired, more: overdue.length > MAX_LOCKS_PER_STEP };
 }
 
-async function currentEnds(context: TenantContext, name: string): Promise<Map<string, number>> {
+async function readCurrentExpiries(context: TenantContext, name: string): Promise<Map<string, number>> {
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
   const { holders, serverNow } = await commands.inspect(name, MAX_HOLDERS, timeLimits());
-  const ahead = Date.now() - serverNow;
-  return new Map(holders.map(({ hash, expiry }) => [hash, Math.floor(expiry + ahead)]));
+  const clockOffsetMs = Date.now() - serverNow;
+  return new Map(holders.map(({ hash, expiry }) => [hash, Math.floor(expiry + clockOffsetMs)]));
 }
 
 function expiredEvent(name: string, holder: string, hold: Hold): NewEvent {

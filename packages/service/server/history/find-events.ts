@@ -1,17 +1,17 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { commonPrefix } from "../accounts/permissions.ts";
+import { intersectPrefixes } from "../accounts/permissions.ts";
 import type { Handler } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 import {
   createFilter,
+  decodeEvents,
   type Entries,
   type EventQuery,
-  eventsIn,
   isAfter,
-  PAGE,
-  pagesBack,
+  PAGE_SIZE,
+  readPagesBackward,
 } from "./entries.ts";
 import { readLatest } from "./latest-events.ts";
 import { indexedIds } from "./name-index.ts";
@@ -23,11 +23,11 @@ export const history: Handler<"history"> = async (c, { query: { since = 0, holde
   const context = tenantContext(c);
   const { events, keepMs } = service.options.history;
   await catchUp(context);
-  const wanted = { ...search, events, since: Math.max(since, Date.now() - keepMs) };
+  const criteria = { ...search, events, since: Math.max(since, Date.now() - keepMs) };
   const found = await (holder === undefined
-    ? findEvents(context, principal, wanted)
-    : eventsOfHolder(context, principal, holder, wanted));
-  return c.json({ events: inOrder(found) });
+    ? findEvents(context, principal, criteria)
+    : eventsOfHolder(context, principal, holder, criteria));
+  return c.json({ events: sortChronologically(found) });
 };
 
 interface Search extends EventQuery {
@@ -45,12 +45,12 @@ async function findEvents(
   const { since, limit, name } = search;
   const found = await searchHistory(context, principal, search);
   if (name === undefined || found.length >= limit) return found;
-  const isWanted = createFilter(principal, search);
-  const known = new Set(found.map(({ id }) => id));
-  const kept = (await readLatest(context, name)).filter(
-    (event) => !known.has(event.id) && event.at >= since && isWanted(event),
+  const matchesFilter = createFilter(principal, search);
+  const foundIds = new Set(found.map(({ id }) => id));
+  const retainedEvents = (await readLatest(context, name)).filter(
+    (event) => !foundIds.has(event.id) && event.at >= since && matchesFilter(event),
   );
-  return [...found, ...kept].sort((a, b) => (isAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
+  return [...found, ...retainedEvents].sort((a, b) => (isAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
 }
 
 /** How many recent events to search before using the index, which may not have them yet. */
@@ -63,21 +63,26 @@ async function searchHistory(
 ): Promise<LockEventBody[]> {
   const { since, limit, name, prefix = "", events } = search;
   const { db, keys } = context;
-  const isWanted = createFilter(principal, search);
-  const isAll = name === undefined && prefix === "" && principal.prefixes.includes("");
-  const { at: readTo, read } = isAll ? { at: "", read: 0 } : await readPosition(context);
+  const matchesFilter = createFilter(principal, search);
+  const isUnfiltered = name === undefined && prefix === "" && principal.prefixes.includes("");
+  const { at: indexedUpToId, read } = isUnfiltered ? { at: "", read: 0 } : await readPosition(context);
   const found: LockEventBody[] = [];
   let readCount = 0;
   let end = "";
-  for await (const page of pagesBack(db, keys.events, since, isAll ? Math.min(limit, PAGE) : PAGE)) {
-    found.push(...page.events.filter(isWanted));
+  for await (const page of readPagesBackward(
+    db,
+    keys.events,
+    since,
+    isUnfiltered ? Math.min(limit, PAGE_SIZE) : PAGE_SIZE,
+  )) {
+    found.push(...page.events.filter(matchesFilter));
     if (found.length >= limit || page.isLast) return found.slice(0, limit);
     readCount += page.events.length;
     end = page.from;
-    const isIndexed = !isAll && readCount >= MAX_UNINDEXED_EVENTS && !isAfter(end, readTo);
-    if (isIndexed || !db.hasRequests(1)) break;
+    const isIndexed = !isUnfiltered && readCount >= MAX_UNINDEXED_EVENTS && !isAfter(end, indexedUpToId);
+    if (isIndexed || !db.hasRequestBudget(1)) break;
   }
-  const prefixes = principal.prefixes.flatMap((allowed) => commonPrefix(allowed, prefix));
+  const prefixes = principal.prefixes.flatMap((allowed) => intersectPrefixes(allowed, prefix));
   const names = (principal.names ?? []).filter((allowed) => allowed.startsWith(prefix));
   const query = name === undefined ? { names, prefixes } : { names: [name], prefixes: [] };
   const ids = await indexedIds(context, query, end, { read, events }, limit - found.length);
@@ -85,11 +90,11 @@ async function searchHistory(
   if (recent.length === 0) return found;
   const pipeline = db.redis.pipeline();
   for (const id of recent) pipeline.xrange(keys.events, id, id, 1);
-  const older = (await awaitReply(pipeline.exec<Entries[]>())).flatMap(eventsIn);
-  return [...found, ...older.filter(isWanted)];
+  const older = (await awaitReply(pipeline.exec<Entries[]>())).flatMap(decodeEvents);
+  return [...found, ...older.filter(matchesFilter)];
 }
 
-const MAX_SEARCHED = 20_000;
+const MAX_SEARCHED_EVENTS = 20_000;
 
 async function eventsOfHolder(
   { db, keys }: TenantContext,
@@ -97,21 +102,21 @@ async function eventsOfHolder(
   holder: string,
   search: Search,
 ): Promise<LockEventBody[]> {
-  const isWanted = createFilter(principal, search);
+  const matchesFilter = createFilter(principal, search);
   const isHolder = holderFilter(holder);
   const attempts = new Set<string | undefined>();
   const events: LockEventBody[] = [];
-  let searched = 0;
-  for await (const page of pagesBack(db, keys.events, search.since)) {
-    for (const event of page.events.filter(isWanted)) {
+  let searchedCount = 0;
+  for await (const page of readPagesBackward(db, keys.events, search.since)) {
+    for (const event of page.events.filter(matchesFilter)) {
       events.push(event);
       const { holder: hash, holderName, type, actor, actorLabel } = event;
       // A force release's actor isn't the holder.
-      const by = type === "broken" ? [] : [actor, actorLabel];
-      if (hash !== undefined && isHolder(hash, [holderName, ...by])) attempts.add(hash);
+      const actorNames = type === "broken" ? [] : [actor, actorLabel];
+      if (hash !== undefined && isHolder(hash, [holderName, ...actorNames])) attempts.add(hash);
     }
-    searched += page.events.length;
-    if (searched >= MAX_SEARCHED || !db.hasRequests(1)) break;
+    searchedCount += page.events.length;
+    if (searchedCount >= MAX_SEARCHED_EVENTS || !db.hasRequestBudget(1)) break;
   }
   return events.filter((event) => attempts.has(event.holder)).slice(0, search.limit);
 }
@@ -120,20 +125,20 @@ async function eventsOfHolder(
 export function holderFilter(
   text: string,
 ): (hash: string | undefined, names: readonly (string | undefined)[]) => boolean {
-  const wanted = text.toLowerCase();
-  const escaped = wanted.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-  const word = new RegExp(`(?<![\\p{L}\\p{N}])${escaped}(?![\\p{L}\\p{N}])`, "u");
-  const isHash = /^[0-9a-f]{6,40}$/.test(wanted);
+  const searchText = text.toLowerCase();
+  const escaped = searchText.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+  const wholeWordPattern = new RegExp(`(?<![\\p{L}\\p{N}])${escaped}(?![\\p{L}\\p{N}])`, "u");
+  const isHash = /^[0-9a-f]{6,40}$/.test(searchText);
   return (hash, names) =>
-    (isHash && hash?.startsWith(wanted) === true) ||
-    names.some((name) => name !== undefined && word.test(name.toLowerCase()));
+    (isHash && hash?.startsWith(searchText) === true) ||
+    names.some((name) => name !== undefined && wholeWordPattern.test(name.toLowerCase()));
 }
 
 /**
  * Sorts oldest first. A crashed holder's `expired` event is recorded late, so it's moved back to between that holder's
  * `acquired` event and the next holder's.
  */
-function inOrder(latestFirst: readonly LockEventBody[]): LockEventBody[] {
+function sortChronologically(latestFirst: readonly LockEventBody[]): LockEventBody[] {
   const ordered = latestFirst.filter(({ type }) => type !== "expired").reverse();
   for (const event of latestFirst.filter(({ type }) => type === "expired").reverse())
     ordered.splice(findPosition(event, ordered), 0, event);
@@ -143,13 +148,15 @@ function inOrder(latestFirst: readonly LockEventBody[]): LockEventBody[] {
 function findPosition(expired: LockEventBody, events: readonly LockEventBody[]): number {
   const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expired;
   const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
-  const begun = events.findIndex((event) => isGrant(event) && event.holder === holder);
+  const acquiredIndex = events.findIndex((event) => isGrant(event) && event.holder === holder);
   /**
    * Whether the event is a later exclusive grant of this lock. Compares fencing tokens instead of times, because the
    * database clock may have moved backward.
    */
-  const isNext = (event: LockEventBody) =>
+  const isLaterGrant = (event: LockEventBody) =>
     isGrant(event) && event.mode !== "shared" && (event.fence ?? 0) > fence;
-  const later = events.findIndex((event, i) => i > begun && (event.at > at || isNext(event)));
-  return later < 0 ? events.length : later;
+  const nextIndex = events.findIndex(
+    (event, i) => i > acquiredIndex && (event.at > at || isLaterGrant(event)),
+  );
+  return nextIndex < 0 ? events.length : nextIndex;
 }

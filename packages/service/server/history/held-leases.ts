@@ -36,34 +36,39 @@ export interface Ended {
 }
 
 const MAX_HOLDERS = 100;
-const ENDS = /* @__PURE__ */ EVENT_TYPES.filter(
+const END_EVENT_TYPES = /* @__PURE__ */ EVENT_TYPES.filter(
   (type) => !["queued", "acquired", "converted"].includes(type),
 );
 
-/** @param ended - The latest lease end for each holder. Updated from these events. */
-export function heldAfter(
+/** @param endByHolder - The latest lease end for each holder. Updated from these events. */
+export function applyEventsToHolds(
   before: Holds,
   events: readonly LockEventBody[],
-  ended: Map<string, Ended>,
+  endByHolder: Map<string, Ended>,
 ): Map<string, Hold> {
   const held = new Map(before);
   /** Exclusive grants. */
-  const taken: { fence: number; at: number }[] = [];
+  const exclusiveGrants: { fence: number; at: number }[] = [];
   for (const event of events) {
     const { type, holder, fence, expiresAt, at, actor, actorLabel, holderName, kind, mode } = event;
     if (holder === undefined) {
       if (type === "broken") held.clear();
-    } else if (ENDS.includes(type)) ended.set(holder, { holder, at, fence, wasOpen: held.delete(holder) });
+    } else if (END_EVENT_TYPES.includes(type))
+      endByHolder.set(holder, { holder, at, fence, wasOpen: held.delete(holder) });
     else if (type === "acquired") {
-      if (mode === "exclusive" && fence !== undefined) taken.push({ fence, at });
-      if (expiresAt === undefined || hasEnded(event, ended.get(holder)) || held.size >= MAX_HOLDERS) continue;
+      if (mode === "exclusive" && fence !== undefined) exclusiveGrants.push({ fence, at });
+      if (expiresAt === undefined || hasEnded(event, endByHolder.get(holder)) || held.size >= MAX_HOLDERS)
+        continue;
       const legacy = legacyHoldFields(at, expiresAt);
       held.set(holder, { expiresAt, ...legacy, fence, actor, actorLabel, holderName, kind, mode });
     }
   }
   for (const [holder, hold] of held) {
-    const later = taken.filter(({ fence }) => fence > (hold.fence ?? fence)).map(({ at }) => at);
-    if (later.length > 0) held.set(holder, { ...hold, overAt: Math.min(...later, hold.overAt ?? Infinity) });
+    const laterGrantTimes = exclusiveGrants
+      .filter(({ fence }) => fence > (hold.fence ?? fence))
+      .map(({ at }) => at);
+    if (laterGrantTimes.length > 0)
+      held.set(holder, { ...hold, overAt: Math.min(...laterGrantTimes, hold.overAt ?? Infinity) });
   }
   return held;
 }
@@ -78,16 +83,18 @@ function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean
 }
 
 /** How late a grant can be recorded after its lease ends. */
-const LATE_MS = 60_000;
-const MAX_EARLY = 500;
+const MAX_GRANT_DELAY_MS = 60_000;
+const MAX_UNMATCHED_ENDS = 500;
 
 /**
  * Returns the leases that ended recently but whose `acquired` event hasn't been seen yet. That event may still be
  * recorded.
  */
-export function earlyEnds(ended: ReadonlyMap<string, Ended>): Ended[] {
+export function findUnmatchedEnds(endByHolder: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
-  return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MAX_EARLY);
+  return [...endByHolder.values()]
+    .filter(({ at, wasOpen }) => !wasOpen && now - at < MAX_GRANT_DELAY_MS)
+    .slice(-MAX_UNMATCHED_ENDS);
 }
 
 /**
@@ -99,11 +106,11 @@ export async function readHolds(
   names: readonly string[],
 ): Promise<Map<string, Holds>> {
   if (names.length === 0) return new Map();
-  const texts = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
-  return new Map(names.map((name, i) => [name, decode(texts[i])]));
+  const values = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
+  return new Map(names.map((name, i) => [name, decode(values[i])]));
 }
 
-export function holdsCommands(
+export function holdUpdateCommands(
   { keys }: TenantContext,
   before: ReadonlyMap<string, Holds>,
   after: ReadonlyMap<string, Holds>,
@@ -112,18 +119,18 @@ export function holdsCommands(
   const changed = [...after].filter(
     ([name, holds]) => encode(holds) !== encode(before.get(name) ?? new Map()),
   );
-  const free = changed.filter(([, holds]) => holds.size === 0).map(([name]) => name);
-  const open = changed.filter(([, holds]) => holds.size > 0);
-  const firstEnd = (holds: Holds) => Math.min(...[...holds.values()].map(({ expiresAt }) => expiresAt));
+  const freedNames = changed.filter(([, holds]) => holds.size === 0).map(([name]) => name);
+  const heldLocks = changed.filter(([, holds]) => holds.size > 0);
+  const earliestExpiry = (holds: Holds) => Math.min(...[...holds.values()].map(({ expiresAt }) => expiresAt));
   const commands: Command[] = [
-    ["HDEL", keys.holds, ...free],
-    ["ZREM", keys.due, ...free],
-    ["HSET", keys.holds, ...open.flatMap(([name, holds]) => [name, encode(holds)])],
-    ["ZADD", keys.due, ...open.flatMap(([name, holds]) => [firstEnd(holds), name])],
+    ["HDEL", keys.holds, ...freedNames],
+    ["ZREM", keys.due, ...freedNames],
+    ["HSET", keys.holds, ...heldLocks.flatMap(([name, holds]) => [name, encode(holds)])],
+    ["ZADD", keys.due, ...heldLocks.flatMap(([name, holds]) => [earliestExpiry(holds), name])],
   ];
-  const needed = commands.filter((command) => command.length > 2);
-  const renewed = [keys.holds, keys.due].map((key) => ["PEXPIRE", key, keepMs]);
-  return needed.length === 0 ? [] : [...needed, ...renewed];
+  const writeCommands = commands.filter((command) => command.length > 2);
+  const ttlCommands = [keys.holds, keys.due].map((key) => ["PEXPIRE", key, keepMs]);
+  return writeCommands.length === 0 ? [] : [...writeCommands, ...ttlCommands];
 }
 
 function encode(holds: Holds): string {

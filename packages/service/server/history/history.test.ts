@@ -2,10 +2,10 @@ import { describe, expect, test, vi } from "vitest";
 import type { HistoryBody, LockEventBody, LockPageBody, OverviewBody } from "../../protocol/index.ts";
 import { attemptHash } from "../digest.ts";
 import type { ServiceEvent } from "../options/events.ts";
-import { fenceAt, type LockApp, lockApp, readerOf, testService } from "../test-service.ts";
+import { createReaderHeaders, fenceAt, type LockApp, lockApp, testService } from "../test-service.ts";
 import { holderFilter } from "./find-events.ts";
 import { readActors } from "./held-leases.ts";
-import type { Recorded } from "./record.ts";
+import type { EventInput } from "./record.ts";
 
 const service = testService();
 
@@ -129,7 +129,7 @@ describe("GET /v1/history", () => {
     expect(await seen("?limit=2")).toEqual(["orders/1", "secret/1"]);
     expect(await seen(`?since=${Date.now() + 60_000}`)).toEqual([]);
 
-    const limited = await readerOf(app, "orders/", "invoices/");
+    const limited = await createReaderHeaders(app, "orders/", "invoices/");
     expect(await seen("", limited)).toEqual(names.slice(0, 4));
     expect(await seen("?name=secret/1", limited)).toEqual([]);
     expect(await seen("", { "holdfast-tenant": "acme" })).toEqual([]);
@@ -140,7 +140,7 @@ describe("GET /v1/history", () => {
     await app.record([{ type: "queued", name: "rare" }]);
     for (let i = 0; i < 5; i++)
       await app.record(Array.from({ length: 500 }, () => ({ type: "queued" as const, name: "common" })));
-    for (const headers of [{}, await readerOf(app, "ra", "rare")])
+    for (const headers of [{}, await createReaderHeaders(app, "ra", "rare")])
       expect((await history(app, "?prefix=ra", headers)).map(({ name }) => name)).toEqual(["rare"]);
   });
 });
@@ -190,7 +190,7 @@ describe("GET /v1/overview", () => {
 test("a rarely used lock keeps its latest events after busy locks fill the shared history", async () => {
   const options = { ...service.options(), history: { events: 100 } };
   const app = lockApp(options);
-  const used = (name: string, attempt: string): Recorded[] => [
+  const used = (name: string, attempt: string): EventInput[] => [
     { type: "acquired", name, attempt, fence: fenceAt(Date.now()), waitedMs: 0 },
     { type: "released", name, attempt },
   ];

@@ -1,5 +1,5 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { grouped, inParts } from "../arrays.ts";
+import { chunk, groupBy } from "../arrays.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { isAfter } from "./entries.ts";
@@ -10,26 +10,32 @@ import { isAfter } from "./entries.ts";
  */
 
 const MAX_EVENTS = 10;
-const AT_ONCE = 200;
+const NAMES_PER_BATCH = 200;
 
-export async function keepLatest(context: TenantContext, events: readonly LockEventBody[]): Promise<void> {
+export async function storeLatestEvents(
+  context: TenantContext,
+  events: readonly LockEventBody[],
+): Promise<void> {
   const { service, db, keys } = context;
   const { events: maxNames, keepMs } = service.options.history;
-  const byName = [...grouped(events, ({ name }) => name)];
-  const writes = inParts(byName, AT_ONCE).map(async (some) => {
-    const names = some.map(([name]) => name);
-    const before = await readEvents(context, names);
-    const rows = some.map(([name, added], n) => [name, encode([...(before[n] ?? []), ...added])]);
-    const scores = some.map(([name, added]) => ({ score: added.at(-1)?.at ?? 0, member: name }));
+  const byName = [...groupBy(events, ({ name }) => name)];
+  const writes = chunk(byName, NAMES_PER_BATCH).map(async (batch) => {
+    const names = batch.map(([name]) => name);
+    const storedEvents = await readEvents(context, names);
+    const rows = batch.map(([name, newEvents], n) => [
+      name,
+      encode([...(storedEvents[n] ?? []), ...newEvents]),
+    ]);
+    const scores = batch.map(([name, newEvents]) => ({ score: newEvents.at(-1)?.at ?? 0, member: name }));
     const pipeline = db.redis.pipeline();
     pipeline.hset(keys.latest, Object.fromEntries(rows));
     pipeline.zadd(keys.names, ...(scores as [(typeof scores)[number]]));
     for (const key of [keys.latest, keys.names]) pipeline.pexpire(key, keepMs);
     pipeline.zrange(keys.names, 0, -maxNames - 1);
-    const surplus = (await awaitReply(pipeline.exec<unknown[]>())).at(-1) as string[];
-    if (surplus.length === 0) return;
-    const dropping = db.redis.pipeline().hdel(keys.latest, ...surplus);
-    await awaitReply(dropping.zrem(keys.names, ...surplus).exec());
+    const evictedNames = (await awaitReply(pipeline.exec<unknown[]>())).at(-1) as string[];
+    if (evictedNames.length === 0) return;
+    const deletePipeline = db.redis.pipeline().hdel(keys.latest, ...evictedNames);
+    await awaitReply(deletePipeline.zrem(keys.names, ...evictedNames).exec());
   });
   await Promise.all(writes);
 }
@@ -40,8 +46,8 @@ export async function readLatest(context: TenantContext, name: string): Promise<
 }
 
 async function readEvents({ db: { redis }, keys }: TenantContext, names: readonly string[]) {
-  const texts = (await awaitReply(redis.hmget(keys.latest, ...names))) as unknown as (string | null)[];
-  return texts.map((text) => readStored<{ events: LockEventBody[] }>(text)?.events ?? []);
+  const values = (await awaitReply(redis.hmget(keys.latest, ...names))) as unknown as (string | null)[];
+  return values.map((text) => readStored<{ events: LockEventBody[] }>(text)?.events ?? []);
 }
 
 function encode(events: readonly LockEventBody[]): string {

@@ -6,12 +6,12 @@ import { getService } from "../instance/service.ts";
 import type { ServiceEvent } from "../options/events.ts";
 import {
   AS_OPERATOR,
+  createReaderHeaders,
   type LockApp,
   lockApp,
-  readerOf,
-  SOON,
   type TestOptions,
   testService,
+  WAIT_OPTIONS,
 } from "../test-service.ts";
 import { createFilter } from "./entries.ts";
 import { Feed } from "./feed.ts";
@@ -64,11 +64,11 @@ test("GET /v1/events streams only events recorded after the client connects, in 
   const client = await listen(app);
   await app.record([queued("a"), queued("b")]);
   await app.record([queued("c")]);
-  await vi.waitFor(() => expect(client.names()).toEqual(["a", "b", "c"]), SOON);
+  await vi.waitFor(() => expect(client.names()).toEqual(["a", "b", "c"]), WAIT_OPTIONS);
   const [first] = client.messages;
   expect(first).toMatchObject({ event: "lock", id: (JSON.parse(first?.data ?? "{}") as LockEventBody).id });
   await client.leave();
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), WAIT_OPTIONS);
 });
 
 test("the event stream resumes after Last-Event-ID without gaps or duplicates while new events arrive", async () => {
@@ -81,7 +81,7 @@ test("the event stream resumes after Last-Event-ID without gaps or duplicates wh
   let headers: Record<string, string> = {};
   await vi.waitFor(
     async () => expect(await service.gateway.command("XLEN", `${options.namespace}:svc:events`)).not.toBe(0),
-    SOON,
+    WAIT_OPTIONS,
   );
   headers = { "last-event-id": "0-1" };
   for (let connections = 0; seen.length < 60 && connections < 100; connections++) {
@@ -100,7 +100,10 @@ test("the event stream sends a `gap` event if the history does not go back to La
   const app = lockApp(service.options());
   await app.record([queued("a")]);
   const client = await listen(app, "", { "last-event-id": "1-0" });
-  await vi.waitFor(() => expect(client.messages.map(({ event }) => event)).toEqual(["gap", "lock"]), SOON);
+  await vi.waitFor(
+    () => expect(client.messages.map(({ event }) => event)).toEqual(["gap", "lock"]),
+    WAIT_OPTIONS,
+  );
   await client.leave();
   const headers = { ...AS_OPERATOR.headers, "last-event-id": "x" };
   expect((await app.app.request("/v1/events", { headers })).status).toBe(422);
@@ -110,7 +113,7 @@ test("the event stream sends only matching events that the API key is allowed to
   const app = lockApp(service.options());
   const one = await listen(app, "?name=orders/1");
   const many = await listen(app, "?prefix=orders/");
-  const limited = await listen(app, "", await readerOf(app, "invoices/"));
+  const limited = await listen(app, "", await createReaderHeaders(app, "invoices/"));
   const other = await listen(app, "", { "holdfast-tenant": "acme" });
   await app.record(["orders/1", "invoices/1", "orders/2", "end"].map(queued));
   await app.record([queued("theirs")], { tenant: "acme" });
@@ -119,7 +122,7 @@ test("the event stream sends only matching events that the API key is allowed to
     expect(limited.names()).toEqual(["invoices/1"]);
     expect(one.names()).toEqual(["orders/1"]);
     expect(other.names()).toEqual(["theirs"]);
-  }, SOON);
+  }, WAIT_OPTIONS);
   await Promise.all([one, many, limited, other].map((client) => client.leave()));
 });
 
@@ -156,7 +159,7 @@ test("the event stream closes after maxReads with an ID to resume from, even if 
   const key = `${options.namespace}:svc:events`;
   const id = await service.gateway.command("XADD", key, "*", "e", JSON.stringify(queued("other")));
   await service.gateway.meter.reset();
-  const timing = { keepAliveMs: 1, paceMs: 1 };
+  const timing = { keepAliveMs: 1, minReadIntervalMs: 1 };
   const body = await follow({ service: getService(options), key, wanted: () => false, maxReads: 5, timing });
   expect(await new Response(body).text()).toMatch(new RegExp(`\nid: ${id}\n\n$`));
   // Two extra requests subscribe and read the latest ID.
@@ -181,8 +184,8 @@ const isRead = ({ commands }: FaultRequest) => commands[0]?.[0]?.toUpperCase() =
 test("the event stream polls the history with each keep-alive, and closes when the request is aborted", async () => {
   const options = service.options();
   const request = new AbortController();
-  const client = listener(await followed(options, { keepAliveMs: 20, paceMs: 1 }, request));
-  await vi.waitFor(() => expect(client.comments.length).toBeGreaterThan(2), SOON);
+  const client = listener(await followed(options, { keepAliveMs: 20, minReadIntervalMs: 1 }, request));
+  await vi.waitFor(() => expect(client.comments.length).toBeGreaterThan(2), WAIT_OPTIONS);
   // Written directly to the database, without a notification.
   await service.gateway.command(
     "XADD",
@@ -191,19 +194,19 @@ test("the event stream polls the history with each keep-alive, and closes when t
     "e",
     JSON.stringify(queued("unrung")),
   );
-  await vi.waitFor(() => expect(client.names()).toEqual(["unrung"]), SOON);
+  await vi.waitFor(() => expect(client.names()).toEqual(["unrung"]), WAIT_OPTIONS);
   request.abort();
   await client.ended;
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), WAIT_OPTIONS);
 });
 
 test("the event stream stops buffering for a client that does not read, and disconnects it after unreadMs", async () => {
   const options = service.options();
   const app = lockApp(options);
-  const body = await followed(options, { paceMs: 1, unreadMs: 300 });
+  const body = await followed(options, { minReadIntervalMs: 1, unreadMs: 300 });
   await service.gateway.meter.reset();
   for (let i = 0; i < 20; i++) await app.record(Array.from({ length: 100 }, (_, n) => queued(`${i}-${n}`)));
-  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
+  await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), WAIT_OPTIONS);
   // The writes, plus at most two reads: one queued in the stream and one in progress.
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(22);
 
@@ -225,7 +228,7 @@ async function commandsFor(many: number): Promise<number> {
   for (const name of names) await app.record([queued(name)]);
   await vi.waitFor(() => {
     for (const client of clients) expect(client.names()).toEqual(names);
-  }, SOON);
+  }, WAIT_OPTIONS);
   const { commands } = await service.gateway.meter.read();
   await Promise.all(clients.map((client) => client.leave()));
   return commands;
@@ -242,18 +245,18 @@ test("if the client holding the shared subscription leaves, another takes over a
   const app = lockApp(service.options());
   const [first, second, third] = [await listen(app), await listen(app), await listen(app)];
   await app.record([queued("a")]);
-  await vi.waitFor(() => expect(second.names()).toEqual(["a"]), SOON);
+  await vi.waitFor(() => expect(second.names()).toEqual(["a"]), WAIT_OPTIONS);
   await first.leave();
   for (const name of ["b", "c"]) await app.record([queued(name)]);
   await vi.waitFor(() => {
     for (const client of [second, third]) expect(client.names()).toEqual(["a", "b", "c"]);
-  }, SOON);
+  }, WAIT_OPTIONS);
   // The database ends the subscription. That follower's client reconnects, and the others continue.
   service.gateway.faults.inject({ action: "cut-stream" });
   await Promise.race([second.ended, third.ended]);
   service.gateway.faults.clear();
   await app.record([queued("d")]);
-  await vi.waitFor(() => expect([...second.names(), ...third.names()]).toContain("d"), SOON);
+  await vi.waitFor(() => expect([...second.names(), ...third.names()]).toContain("d"), WAIT_OPTIONS);
   await Promise.all([second.leave(), third.leave()]);
 });
 

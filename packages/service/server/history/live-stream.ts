@@ -8,8 +8,8 @@ import { databaseProblem } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { unprocessable } from "../problem.ts";
-import { pause } from "../timing.ts";
-import { createFilter, isForgotten } from "./entries.ts";
+import { sleepUnlessAborted } from "../timing.ts";
+import { createFilter, mayBeTrimmedAfter } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
 
 /** Free-plan Workers can send only 50 subrequests. The stream ends before that, and the client resumes it. */
@@ -46,7 +46,7 @@ export const events: Handler<"events"> = async (c, { query }) => {
   });
 };
 
-export interface Following {
+export interface FollowOptions {
   readonly service: Service;
   readonly key: string;
   readonly wanted: (event: LockEventBody) => boolean;
@@ -64,17 +64,17 @@ interface Timing {
   /** Interval between keep-alives, which stop proxies from closing the connection. */
   readonly keepAliveMs: number;
   /** Minimum time between database reads. */
-  readonly paceMs: number;
+  readonly minReadIntervalMs: number;
   /** How long the client may leave sent data unread. */
   readonly unreadMs: number;
   /** Maximum stream duration, so that revoked keys lose access. Clients then reconnect. */
   readonly lifetimeMs: number;
 }
 
-const TIMING: Timing = { keepAliveMs: 15_000, paceMs: 250, unreadMs: 60_000, lifetimeMs: 600_000 };
+const TIMING: Timing = { keepAliveMs: 15_000, minReadIntervalMs: 250, unreadMs: 60_000, lifetimeMs: 600_000 };
 
 const POLL_MS = 1000;
-const SOON_MS = 25;
+const SUBSCRIBE_POLL_MS = 25;
 
 /**
  * Streams history events. Subscribes before reading from the last ID, so no event is missed or duplicated. Also polls
@@ -83,28 +83,31 @@ const SOON_MS = 25;
  * New events are only read once the client has consumed the previous ones, so slow clients don't use extra memory. A
  * client that stops reading is eventually disconnected.
  */
-export async function follow(following: Following): Promise<ReadableStream<Uint8Array>> {
-  const { service, key, wanted, after, request, maxReads = Number.POSITIVE_INFINITY, onTrouble } = following;
-  const { keepAliveMs, paceMs, unreadMs, lifetimeMs } = { ...TIMING, ...following.timing };
-  const stream = new AbortController();
-  if (request) endOnDisconnect(request, stream);
-  const ending = stream.signal;
-  const end = () => stream.abort();
+export async function follow(options: FollowOptions): Promise<ReadableStream<Uint8Array>> {
+  const { service, key, wanted, after, request, maxReads = Number.POSITIVE_INFINITY, onTrouble } = options;
+  const { keepAliveMs, minReadIntervalMs, unreadMs, lifetimeMs } = { ...TIMING, ...options.timing };
+  const streamController = new AbortController();
+  if (request) endOnDisconnect(request, streamController);
+  const stopSignal = streamController.signal;
+  const end = () => streamController.abort();
   let wakeUp = new AbortController();
   const wake = () => wakeUp.abort();
-  const feed = joinFeed(service, key, wake, ending);
+  const feed = joinFeed(service, key, wake, stopSignal);
 
   try {
-    while ((feed.last === undefined || !feed.hasListener) && !ending.aborted)
-      await (feed.hasListener ? pause(SOON_MS, ending) : feed.listen(wake, ending, end));
+    while ((feed.last === undefined || !feed.hasListener) && !stopSignal.aborted)
+      await (feed.hasListener
+        ? sleepUnlessAborted(SUBSCRIBE_POLL_MS, stopSignal)
+        : feed.listen(wake, stopSignal, end));
     const last = after ?? feed.last ?? "0-0";
-    const gap = after !== undefined && !feed.covers(after) && (await isForgotten(service, key, after));
-    const chunks = chunksAfter(last, `retry: 1000\n\n${gap ? "event: gap\ndata: {}\n\n" : ""}`);
+    const hasGap =
+      after !== undefined && !feed.covers(after) && (await mayBeTrimmedAfter(service, key, after));
+    const chunks = chunksAfter(last, `retry: 1000\n\n${hasGap ? "event: gap\ndata: {}\n\n" : ""}`);
     const encoder = new TextEncoder();
-    let patience: ReturnType<typeof setTimeout> | undefined;
+    let unreadTimer: ReturnType<typeof setTimeout> | undefined;
     return new ReadableStream({
       async pull(controller) {
-        clearTimeout(patience);
+        clearTimeout(unreadTimer);
         // Close the stream normally on a database failure, since clients reconnect.
         const { value } = await chunks.next().catch((error: unknown) => {
           onTrouble?.(error);
@@ -112,14 +115,14 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
         });
         if (value !== undefined) {
           controller.enqueue(encoder.encode(value));
-          patience = setTimeout(end, unreadMs);
+          unreadTimer = setTimeout(end, unreadMs);
         } else {
           end();
           controller.close();
         }
       },
       cancel() {
-        clearTimeout(patience);
+        clearTimeout(unreadTimer);
         end();
       },
     });
@@ -132,33 +135,37 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
     const endsAt = performance.now() + lifetimeMs;
     yield preface;
     let last = id;
-    let saidAt = performance.now();
+    let lastSentAt = performance.now();
     let reads = 0;
-    while (!ending.aborted && performance.now() < endsAt && reads < maxReads) {
-      if (!feed.hasListener) await feed.listen(wake, ending, end);
+    while (!stopSignal.aborted && performance.now() < endsAt && reads < maxReads) {
+      if (!feed.hasListener) await feed.listen(wake, stopSignal, end);
       const checkedAt = performance.now();
-      const isDue = feed.isDue(last, keepAliveMs);
+      const isDue = feed.isReadDue(last, keepAliveMs);
       if (isDue) await feed.read();
       const isBehind = !feed.covers(last);
       reads += Number(isDue) + Number(isBehind);
-      const found = await feed.after(last);
-      const hasNew = found.last !== last;
-      last = found.last;
-      const text = found.entries.map((entry) => (wanted(entry.event) ? entry.text : "")).join("");
-      if (text !== "" || performance.now() - saidAt >= keepAliveMs) {
-        saidAt = performance.now();
+      const page = await feed.after(last);
+      const hasNew = page.last !== last;
+      last = page.last;
+      const text = page.entries.map((entry) => (wanted(entry.event) ? entry.text : "")).join("");
+      if (text !== "" || performance.now() - lastSentAt >= keepAliveMs) {
+        lastSentAt = performance.now();
         yield text || ":\n\n";
       }
       if (isBehind) continue;
-      if (hasNew) await pause(Math.max(0, checkedAt + paceMs - performance.now()), ending);
+      if (hasNew)
+        await sleepUnlessAborted(Math.max(0, checkedAt + minReadIntervalMs - performance.now()), stopSignal);
       else {
         // A wake-up that already arrived ends the pause immediately.
-        await pause(Math.min(POLL_MS, keepAliveMs), AbortSignal.any([ending, wakeUp.signal]));
+        await sleepUnlessAborted(
+          Math.min(POLL_MS, keepAliveMs),
+          AbortSignal.any([stopSignal, wakeUp.signal]),
+        );
         wakeUp = new AbortController();
       }
     }
     // Send the last ID before closing. A client whose filter matched nothing would otherwise have no ID to resume from,
     // and would miss events while reconnecting.
-    if (!ending.aborted) yield `id: ${last}\n\n`;
+    if (!stopSignal.aborted) yield `id: ${last}\n\n`;
   }
 }

@@ -1,5 +1,5 @@
 import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
-import { grouped } from "../arrays.ts";
+import { groupBy } from "../arrays.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
@@ -14,20 +14,20 @@ export interface MinuteStats {
   readonly contended: number;
   readonly losses: number;
   /** Wait times in ascending order, each with its grant count. */
-  readonly waits: readonly (readonly [ms: number, times: number])[];
+  readonly waits: readonly (readonly [ms: number, count: number])[];
 }
 
-const NOTHING: MinuteStats = { grants: 0, contended: 0, losses: 0, waits: [] };
+const EMPTY_STATS: MinuteStats = { grants: 0, contended: 0, losses: 0, waits: [] };
 /** Beyond this many distinct wait times, the two closest are merged. */
 const MAX_WAITS = 32;
 
 export function statsByMinute(events: readonly LockEventBody[]): Map<number, MinuteStats> {
-  const minutes = grouped(events, ({ at }) => Math.floor(at / MINUTE_MS) * MINUTE_MS);
-  return new Map([...minutes].map(([at, within]) => [at, countEvents(within)]));
+  const minutes = groupBy(events, ({ at }) => Math.floor(at / MINUTE_MS) * MINUTE_MS);
+  return new Map([...minutes].map(([at, minuteEvents]) => [at, countEvents(minuteEvents)]));
 }
 
 function countEvents(events: readonly LockEventBody[]): MinuteStats {
-  const count = (what: (event: LockEventBody) => boolean) => events.filter(what).length;
+  const count = (predicate: (event: LockEventBody) => boolean) => events.filter(predicate).length;
   const grants = events.filter(({ type }) => type === "acquired");
   return {
     grants: grants.length,
@@ -35,50 +35,53 @@ function countEvents(events: readonly LockEventBody[]): MinuteStats {
       ({ type, waitedMs = 0 }) => type === "timed-out" || (type === "acquired" && waitedMs > 0),
     ),
     losses: count(({ type }) => type === "lost" || type === "expired"),
-    waits: counted(
+    waits: mergeWaits(
       grants.flatMap(({ waitedMs }) => (waitedMs === undefined ? [] : [[waitedMs, 1] as const])),
     ),
   };
 }
 
-function sum(one: MinuteStats = NOTHING, other: MinuteStats = NOTHING): MinuteStats {
+function sum(a: MinuteStats = EMPTY_STATS, b: MinuteStats = EMPTY_STATS): MinuteStats {
   return {
-    grants: one.grants + other.grants,
-    contended: one.contended + other.contended,
-    losses: one.losses + other.losses,
-    waits: counted([...one.waits, ...other.waits]),
+    grants: a.grants + b.grants,
+    contended: a.contended + b.contended,
+    losses: a.losses + b.losses,
+    waits: mergeWaits([...a.waits, ...b.waits]),
   };
 }
 
-function counted(waits: MinuteStats["waits"]): MinuteStats["waits"] {
-  const times = new Map<number, number>();
-  for (const [ms, many] of waits) times.set(ms, (times.get(ms) ?? 0) + many);
-  const sorted = [...times].sort(([a], [b]) => a - b);
+function mergeWaits(waits: MinuteStats["waits"]): MinuteStats["waits"] {
+  const countByMs = new Map<number, number>();
+  for (const [ms, count] of waits) countByMs.set(ms, (countByMs.get(ms) ?? 0) + count);
+  const sorted = [...countByMs].sort(([a], [b]) => a - b);
   while (sorted.length > MAX_WAITS) {
     const gaps = sorted.slice(1).map(([ms], i) => (ms + 1) / ((sorted[i]?.[0] ?? 0) + 1));
-    const nearest = gaps.indexOf(Math.min(...gaps));
-    const [[, shorter] = [0, 0]] = sorted.splice(nearest, 1);
-    const longer = sorted[nearest];
-    if (longer) longer[1] += shorter;
+    const closestIndex = gaps.indexOf(Math.min(...gaps));
+    const [[, shorterCount] = [0, 0]] = sorted.splice(closestIndex, 1);
+    const longerWait = sorted[closestIndex];
+    if (longerWait) longerWait[1] += shorterCount;
   }
   return sorted;
 }
 
-export function summary(at: number, { waits, ...counts }: MinuteStats = NOTHING): Minute {
-  const all = waits.reduce((total, [, times]) => total + times, 0);
+export function summarizeMinute(at: number, { waits, ...counts }: MinuteStats = EMPTY_STATS): Minute {
+  const totalCount = waits.reduce((total, [, count]) => total + count, 0);
   return {
     at,
     ...counts,
-    ...(all > 0 && { waitP50Ms: rank(waits, all * 0.5), waitP99Ms: rank(waits, all * 0.99) }),
+    ...(totalCount > 0 && {
+      waitP50Ms: waitAtRank(waits, totalCount * 0.5),
+      waitP99Ms: waitAtRank(waits, totalCount * 0.99),
+    }),
   };
 }
 
 /** Uses the nearest-rank method, so the result is an observed wait time. */
-function rank(waits: MinuteStats["waits"], place: number): number {
-  let passed = 0;
-  for (const [ms, times] of waits) {
-    passed += times;
-    if (passed >= Math.max(1, Math.ceil(place))) return ms;
+function waitAtRank(waits: MinuteStats["waits"], targetRank: number): number {
+  let cumulativeCount = 0;
+  for (const [ms, count] of waits) {
+    cumulativeCount += count;
+    if (cumulativeCount >= Math.max(1, Math.ceil(targetRank))) return ms;
   }
   return 0;
 }
@@ -87,36 +90,36 @@ function rank(waits: MinuteStats["waits"], place: number): number {
 
 export const DAY_MS = 86_400_000;
 /** A 24-hour overview spans two days. */
-const KEPT_MS = 2 * DAY_MS;
+const TTL_MS = 2 * DAY_MS;
 
-export async function minutesAt(
+export async function readMinuteStats(
   { db: { redis }, keys }: TenantContext,
   minutes: readonly number[],
 ): Promise<Map<number, MinuteStats>> {
   if (minutes.length === 0) return new Map();
-  const days = grouped(minutes, toDay);
+  const days = groupBy(minutes, toDay);
   const pipeline = redis.pipeline();
-  for (const [day, within] of days) pipeline.hmget(`${keys.minutes}:${day}`, ...within.map(String));
-  const texts = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
+  for (const [day, dayMinutes] of days) pipeline.hmget(`${keys.minutes}:${day}`, ...dayMinutes.map(String));
+  const values = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
   return new Map(
     [...days.values()].flat().flatMap((at, i) => {
-      const stored = readStored<MinuteStats>(texts[i]);
+      const stored = readStored<MinuteStats>(values[i]);
       return stored ? [[at, stored as MinuteStats]] : [];
     }),
   );
 }
 
-export async function minutesCommands(
+export async function minuteStatsCommands(
   context: TenantContext,
   events: readonly LockEventBody[],
 ): Promise<Command[]> {
   const oldest = Date.now() - DAY_MS - MINUTE_MS;
-  const added = new Map([...statsByMinute(events)].filter(([at]) => at > oldest));
-  const before = await minutesAt(context, [...added.keys()]);
-  const text = (at: number) => JSON.stringify(sum(before.get(at), added.get(at)));
-  return [...grouped([...added.keys()], toDay)].flatMap(([day, within]) => [
-    ["HSET", `${context.keys.minutes}:${day}`, ...within.flatMap((at) => [at, text(at)])],
-    ["PEXPIRE", `${context.keys.minutes}:${day}`, KEPT_MS],
+  const newStats = new Map([...statsByMinute(events)].filter(([at]) => at > oldest));
+  const storedStats = await readMinuteStats(context, [...newStats.keys()]);
+  const serializeMinute = (at: number) => JSON.stringify(sum(storedStats.get(at), newStats.get(at)));
+  return [...groupBy([...newStats.keys()], toDay)].flatMap(([day, dayMinutes]) => [
+    ["HSET", `${context.keys.minutes}:${day}`, ...dayMinutes.flatMap((at) => [at, serializeMinute(at)])],
+    ["PEXPIRE", `${context.keys.minutes}:${day}`, TTL_MS],
   ]);
 }
 

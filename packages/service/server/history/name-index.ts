@@ -9,30 +9,30 @@ import type { TenantContext } from "../instance/tenant.ts";
  * history. Starting a new set deletes the oldest, just as the history drops its oldest events.
  */
 
-const SETS = 10;
-const MIN_EVENTS = 1000;
+const SET_COUNT = 10;
+const MIN_EVENTS_PER_SET = 1000;
 /** The highest code point. Names with a given prefix sort between `prefix` and `prefix + LAST`. */
-const LAST = "\u{10ffff}";
+const MAX_CODE_POINT = "\u{10ffff}";
 
-/** @param read - How many history events were processed before `events`. */
+/** @param processedCount - How many history events were processed before `events`. */
 export function indexCommands(
   { keys }: TenantContext,
   events: readonly LockEventBody[],
-  read: number,
+  processedCount: number,
   { events: max, keepMs }: { readonly events: number; readonly keepMs: number },
 ): Command[] {
   if (events.length === 0) return [];
-  const set = toSetNumber(read, max);
-  const key = `${keys.index}:${set}`;
+  const setNumber = toSetNumber(processedCount, max);
+  const key = `${keys.index}:${setNumber}`;
   return [
-    ["ZADD", key, ...events.flatMap(({ name, id }) => [0, `${encodeName(name)} ${sortable(id)}`])],
+    ["ZADD", key, ...events.flatMap(({ name, id }) => [0, `${encodeName(name)} ${padId(id)}`])],
     ["PEXPIRE", key, keepMs],
-    ["DEL", `${keys.index}:${set - SETS}`],
+    ["DEL", `${keys.index}:${setNumber - SET_COUNT}`],
   ];
 }
 
-function toSetNumber(read: number, max: number): number {
-  return Math.floor(read / Math.max(MIN_EVENTS, Math.ceil(max / (SETS - 2))));
+function toSetNumber(processedCount: number, max: number): number {
+  return Math.floor(processedCount / Math.max(MIN_EVENTS_PER_SET, Math.ceil(max / (SET_COUNT - 2))));
 }
 
 export interface IndexQuery {
@@ -49,32 +49,34 @@ export async function indexedIds(
   limit: number,
 ): Promise<string[]> {
   const ranges = [
-    ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${sortable(end)}`, limit] as const),
-    ...prefixes.map(encodeName).map((prefix) => [`[${prefix}`, `(${prefix}${LAST}`, MAX_OF_PREFIX] as const),
+    ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${padId(end)}`, limit] as const),
+    ...prefixes
+      .map(encodeName)
+      .map((prefix) => [`[${prefix}`, `(${prefix}${MAX_CODE_POINT}`, MAX_MATCHES_PER_PREFIX] as const),
   ];
   if (ranges.length === 0) return [];
-  const last = toSetNumber(read, max);
+  const lastSetNumber = toSetNumber(read, max);
   const pipeline = redis.pipeline();
-  for (let set = last; set > last - SETS && set >= 0; set--)
+  for (let setNumber = lastSetNumber; setNumber > lastSetNumber - SET_COUNT && setNumber >= 0; setNumber--)
     for (const [from, to, count] of ranges)
-      pipeline.zrange(`${keys.index}:${set}`, to, from, { byLex: true, rev: true, offset: 0, count });
+      pipeline.zrange(`${keys.index}:${setNumber}`, to, from, { byLex: true, rev: true, offset: 0, count });
   const found = (await awaitReply(pipeline.exec<string[][]>())).flat();
   // Ranges overlap if one prefix starts with another.
   const ids = new Set(found.map((member) => member.slice(member.lastIndexOf(" ") + 1)));
-  const before = [...ids].filter((id) => id < sortable(end));
-  return before.sort().reverse().slice(0, limit).map(plain);
+  const earlierIds = [...ids].filter((id) => id < padId(end));
+  return earlierIds.sort().reverse().slice(0, limit).map(unpadId);
 }
 
-const MAX_OF_PREFIX = 5000;
+const MAX_MATCHES_PER_PREFIX = 5000;
 
 /** Pads an ID to a fixed length so that string order matches stream order. */
-function sortable(id: string): string {
-  const [ms = "", nth = "0"] = id.split("-");
-  return `${ms.padStart(15, "0")}-${nth.padStart(10, "0")}`;
+function padId(id: string): string {
+  const [ms = "", sequence = "0"] = id.split("-");
+  return `${ms.padStart(15, "0")}-${sequence.padStart(10, "0")}`;
 }
 
-function plain(sorted: string): string {
-  return sorted
+function unpadId(paddedId: string): string {
+  return paddedId
     .split("-")
     .map((digits) => digits.replace(/^0+(?=\d)/, ""))
     .join("-");

@@ -1,4 +1,4 @@
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
@@ -13,7 +13,7 @@ import type { Ended } from "./held-leases.ts";
  *       2    the commands, as JSON
  * reply 1 if stored, or 0 if another instance got there first
  */
-const STORE = `
+const STORE_STEP_SCRIPT = `
 if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end
 for _, command in ipairs(cjson.decode(ARGV[2])) do redis.call(unpack(command)) end
 return 1`;
@@ -30,13 +30,13 @@ export interface Position {
 }
 
 export async function readPosition({ db: { redis }, keys }: TenantContext): Promise<Position> {
-  return positionIn(await awaitReply(redis.hmget(keys.reader, ...FIELDS) as Promise<unknown>));
+  return parsePosition(await awaitReply(redis.hmget(keys.reader, ...FIELDS) as Promise<unknown>));
 }
 
 const FIELDS = ["at", "since", "read", "first", "early"] as const;
 
-function positionIn(answer: unknown): Position {
-  const [at, since, read, first, early] = answer as (string | null)[];
+function parsePosition(reply: unknown): Position {
+  const [at, since, read, first, early] = reply as (string | null)[];
   return {
     at: at ?? "0-0",
     since: Number(since ?? 0),
@@ -47,19 +47,23 @@ function positionIn(answer: unknown): Position {
 }
 
 /**
- * Returns the history position, the locks that have a lease expiring at or before the time `over`, and the earliest
+ * Returns the history position, the locks that have a lease expiring at or before the time `expiredBefore`, and the earliest
  * expiration among the other locks.
  */
-export async function positionAndDue({ db: { redis }, keys }: TenantContext, over: number, max: number) {
+export async function readPositionAndDueLocks(
+  { db: { redis }, keys }: TenantContext,
+  expiredBefore: number,
+  max: number,
+) {
   const pipeline = redis.pipeline();
   pipeline.hmget(keys.reader, ...FIELDS);
   pipeline.zrange(keys.due, 0, max - 1, { withScores: true });
-  const [position, flat] = await awaitReply(pipeline.exec<[unknown, string[]]>());
-  const ends = inParts(flat, 2).map(([name, at]) => ({ name: String(name), at: Number(at) }));
+  const [position, namesAndScores] = await awaitReply(pipeline.exec<[unknown, string[]]>());
+  const expiries = chunk(namesAndScores, 2).map(([name, at]) => ({ name: String(name), at: Number(at) }));
   return {
-    position: positionIn(position),
-    due: ends.filter(({ at }) => at <= over).map(({ name }) => name),
-    nextDueAt: ends.find(({ at }) => at > over)?.at ?? Number.POSITIVE_INFINITY,
+    position: parsePosition(position),
+    due: expiries.filter(({ at }) => at <= expiredBefore).map(({ name }) => name),
+    nextDueAt: expiries.find(({ at }) => at > expiredBefore)?.at ?? Number.POSITIVE_INFINITY,
   };
 }
 
@@ -69,18 +73,18 @@ export async function storeStep(
   from: Position,
   to: Position,
   keepMs: number,
-  learned: readonly Command[],
+  resultCommands: readonly Command[],
 ): Promise<boolean> {
-  const { firstAt: first, early, ...others } = to;
-  const fields = { ...others, first, early: JSON.stringify(early) };
+  const { firstAt: first, early, ...otherFields } = to;
+  const fields = { ...otherFields, first, early: JSON.stringify(early) };
   const commands: Command[] = [
-    ...learned,
+    ...resultCommands,
     ["HSET", keys.reader, ...Object.entries(fields).flat()],
     ["PEXPIRE", keys.reader, keepMs],
   ];
-  const named = [...new Set([keys.reader, ...commands.map(([, key]) => String(key))])];
+  const scriptKeys = [...new Set([keys.reader, ...commands.map(([, key]) => String(key))])];
   const args = [from.at, JSON.stringify(commands.map((command) => command.map(String)))];
-  return Number(await awaitReply(redis.eval(STORE, named, args))) === 1;
+  return Number(await awaitReply(redis.eval(STORE_STEP_SCRIPT, scriptKeys, args))) === 1;
 }
 
 /** Returns when the first open lease expires, unless it's extended. */

@@ -1,74 +1,78 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { grouped } from "../arrays.ts";
+import { groupBy } from "../arrays.ts";
 import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { eventsAfter, isForgotten } from "./entries.ts";
-import { findExpired, GRACE_MS, MAX_DUE } from "./expiries.ts";
-import { earlyEnds, heldAfter, holdsCommands, readHolds } from "./held-leases.ts";
-import { keepLatest } from "./latest-events.ts";
-import { minutesCommands } from "./minute-stats.ts";
+import { eventsAfter, mayBeTrimmedAfter } from "./entries.ts";
+import { findExpired, GRACE_MS, MAX_LOCKS_PER_STEP } from "./expiries.ts";
+import { applyEventsToHolds, findUnmatchedEnds, holdUpdateCommands, readHolds } from "./held-leases.ts";
+import { storeLatestEvents } from "./latest-events.ts";
+import { minuteStatsCommands } from "./minute-stats.ts";
 import { indexCommands } from "./name-index.ts";
-import { type Position, positionAndDue, storeStep } from "./position.ts";
-import { isQuiet, keepReading, noteActivity } from "./skip-reads.ts";
+import { type Position, readPositionAndDueLocks, storeStep } from "./position.ts";
+import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-reads.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
 /** How many steps a history request waits for. The rest run in the background. */
-const STEPS_WAITED_FOR = 2;
-const MAX_MS = 5000;
+const MAX_BLOCKING_STEPS = 2;
+const MAX_PROCESSING_MS = 5000;
 /** Database requests needed for one step plus the work after the last step. */
-const STEP_REQUESTS = 19;
-const EVERY_MS = 15_000;
+const REQUESTS_PER_STEP = 19;
+const PROCESS_INTERVAL_MS = 15_000;
 
 /** Returns whether more events remain. After a failure, the next call resumes processing. */
 async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
   if (!context.service.options.hasHistory) return false;
-  const until = Date.now() + MAX_MS;
+  const deadline = Date.now() + MAX_PROCESSING_MS;
   const events: LockEventBody[] = [];
-  let more = true;
+  let hasMore = true;
   try {
-    for (let i = 0; more && i < steps && Date.now() < until && context.db.hasRequests(STEP_REQUESTS); i++) {
-      const found = await processStep(context);
-      if (found.expired.length > 0) await writeEvents(context, found.expired);
-      events.push(...found.events);
-      more = found.more;
+    for (
+      let i = 0;
+      hasMore && i < steps && Date.now() < deadline && context.db.hasRequestBudget(REQUESTS_PER_STEP);
+      i++
+    ) {
+      const step = await processStep(context);
+      if (step.expired.length > 0) await writeEvents(context, step.expired);
+      events.push(...step.events);
+      hasMore = step.more;
     }
   } finally {
-    await keepLatest(context, events).catch(() => {});
+    await storeLatestEvents(context, events).catch(() => {});
   }
-  return more;
+  return hasMore;
 }
 
 /** Processes as many new events as the request budget allows. Returns whether more remain. */
 export async function processHistory(context: TenantContext): Promise<boolean> {
-  const more = await processSteps(context, Number.POSITIVE_INFINITY);
+  const hasMore = await processSteps(context, Number.POSITIVE_INFINITY);
   // Reset the timer so the next request continues processing. Otherwise processing could fall behind a busy history.
-  if (more) lastChecks(context.service).set(context.tenant ?? "", 0);
-  return more;
+  if (hasMore) lastChecks(context.service).set(context.tenant ?? "", 0);
+  return hasMore;
 }
 
 /** Briefly processes new events before the history is shown. Failures are ignored. */
 export async function catchUp(context: TenantContext): Promise<void> {
-  const more = await processSteps(context, STEPS_WAITED_FOR).catch(() => false);
-  if (more) context.waitUntil(processHistory(context));
+  const hasMore = await processSteps(context, MAX_BLOCKING_STEPS).catch(() => false);
+  if (hasMore) context.waitUntil(processHistory(context));
 }
 
 const lastChecks = /* @__PURE__ */ mapPerService<number>(1000);
 
-export function processSometimes(c: ServiceContext): void {
+export function processHistoryIfDue(c: ServiceContext): void {
   const context = tenantContext(c);
-  if (!c.var.onlyRenews) noteActivity(context);
-  else if (isQuiet(context)) return;
-  const known = lastChecks(context.service);
+  if (!c.var.onlyRenews) recordActivity(context);
+  else if (isHistoryIdle(context)) return;
+  const lastCheckByTenant = lastChecks(context.service);
   const tenant = context.tenant ?? "";
-  const last = known.get(tenant);
+  const lastCheckAt = lastCheckByTenant.get(tenant);
   const now = Date.now();
-  if (last !== undefined && now - last < EVERY_MS) return;
-  known.set(tenant, now);
+  if (lastCheckAt !== undefined && now - lastCheckAt < PROCESS_INTERVAL_MS) return;
+  lastCheckByTenant.set(tenant, now);
   // An instance's first request only starts the timer, so short-lived instances do no extra work.
-  if (last !== undefined) inBackground(c)(processHistory(context));
+  if (lastCheckAt !== undefined) inBackground(c)(processHistory(context));
 }
 
 const EVENTS_PER_STEP = 1000;
@@ -79,48 +83,56 @@ interface Step {
   readonly more: boolean;
 }
 
-const NOTHING: Step = { events: [], expired: [], more: false };
+const EMPTY_STEP: Step = { events: [], expired: [], more: false };
 
 /** The caller must record the returned `expired` events. */
 async function processStep(context: TenantContext): Promise<Step> {
   const { service, db, keys } = context;
-  const bounds = service.options.history;
+  const limits = service.options.history;
   const at = Date.now();
   const expiredBefore = at - GRACE_MS;
-  const { position, due, nextDueAt } = await positionAndDue(context, expiredBefore, MAX_DUE);
+  const { position, due, nextDueAt } = await readPositionAndDueLocks(
+    context,
+    expiredBefore,
+    MAX_LOCKS_PER_STEP,
+  );
   const step = await eventsAfter(db, keys.events, position.at, EVENTS_PER_STEP);
   const { events, last, full } = step;
-  const byName = grouped(events, ({ name }) => name);
-  const before = await readHolds(context, [...new Set([...due, ...byName.keys()])]);
-  const hasSeenAll = last === position.at && due.length < MAX_DUE;
-  if (hasSeenAll && keepReading(context, { at, due: before, nextDueAt })) return NOTHING;
+  const byName = groupBy(events, ({ name }) => name);
+  const holdsBefore = await readHolds(context, [...new Set([...due, ...byName.keys()])]);
+  const hasSeenAll = last === position.at && due.length < MAX_LOCKS_PER_STEP;
+  if (hasSeenAll && saveIdleSnapshot(context, { at, due: holdsBefore, nextDueAt })) return EMPTY_STEP;
 
-  const ended = new Map(position.early.map((end) => [end.holder, end]));
-  const after = [...before].map(
-    ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,
+  const endByHolder = new Map(position.early.map((end) => [end.holder, end]));
+  const holdsAfter = [...holdsBefore].map(
+    ([name, holds]) => [name, applyEventsToHolds(holds, byName.get(name) ?? [], endByHolder)] as const,
   );
   // If the page was full, don't mark any lease as expired. The event that ended the lease may be on a later page.
-  const endings = await findExpired(context, new Map(after), full ? 0 : expiredBefore);
-  const to = {
+  const expiryResult = await findExpired(context, new Map(holdsAfter), full ? 0 : expiredBefore);
+  const nextPosition = {
     at: last,
     read: position.read + events.length,
-    early: earlyEnds(ended),
-    ...(await completeness(context, position, step, bounds.events)),
+    early: findUnmatchedEnds(endByHolder),
+    ...(await computeCompleteSince(context, position, step, limits.events)),
   };
-  const stored = await storeStep(context, position, to, bounds.keepMs, [
-    ...holdsCommands(context, before, endings.holds, bounds.keepMs),
-    ...(await minutesCommands(context, events)),
-    ...indexCommands(context, events, position.read, bounds),
+  const stored = await storeStep(context, position, nextPosition, limits.keepMs, [
+    ...holdUpdateCommands(context, holdsBefore, expiryResult.holds, limits.keepMs),
+    ...(await minuteStatsCommands(context, events)),
+    ...indexCommands(context, events, position.read, limits),
   ]);
-  if (!stored) return NOTHING;
-  return { events, expired: endings.expired, more: full || endings.more || due.length === MAX_DUE };
+  if (!stored) return EMPTY_STEP;
+  return {
+    events,
+    expired: expiryResult.expired,
+    more: full || expiryResult.more || due.length === MAX_LOCKS_PER_STEP,
+  };
 }
 
 /**
  * Computes `since`, the time when the statistics start to be complete. Events before that time were dropped from the
  * history without being processed.
  */
-async function completeness(
+async function computeCompleteSince(
   { db, keys }: TenantContext,
   { at, since, read, firstAt }: Position,
   { events, full }: Awaited<ReturnType<typeof eventsAfter>>,
@@ -129,10 +141,10 @@ async function completeness(
   const [first] = events;
   const isFirstTime = read === 0 || firstAt > 0;
   if (isFirstTime) {
-    const begun = firstAt || (first?.at ?? 0);
-    if (full) return { since, firstAt: begun };
-    return { since: read + events.length >= max ? begun : since, firstAt: 0 };
+    const firstEventAt = firstAt || (first?.at ?? 0);
+    if (full) return { since, firstAt: firstEventAt };
+    return { since: read + events.length >= max ? firstEventAt : since, firstAt: 0 };
   }
-  const isCut = full && first !== undefined && (await isForgotten(db, keys.events, at));
-  return { since: isCut ? first.at : since, firstAt };
+  const wasTrimmed = full && first !== undefined && (await mayBeTrimmedAfter(db, keys.events, at));
+  return { since: wasTrimmed ? first.at : since, firstAt };
 }

@@ -5,7 +5,7 @@ import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
-export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
+export interface EventInput extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
   /** The attempt ID. As with holders, only its hash is recorded. */
   readonly attempt?: string | undefined;
 }
@@ -14,18 +14,18 @@ export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" |
  * Assumed maximum skew between the service's and database's clocks. A grant that predates its request by more than this
  * is treated as the result of a retried acquire.
  */
-const CLOCKS_AGREE_MS = 1000;
+const MAX_CLOCK_SKEW_MS = 1000;
 /** A longer hold means the caller sent a made-up fencing token. */
 const MAX_HOLD_MS = 30 * 86_400_000;
 
 /** Records events in the background and never throws. Skips retried acquires, which return their original lease. */
-export function record(c: ServiceContext, recorded: Recorded | readonly Recorded[]): void {
+export function record(c: ServiceContext, inputs: EventInput | readonly EventInput[]): void {
   const { options, service } = c.var;
   if (options.onEvent === undefined && !service.options.hasHistory) return;
   const now = Date.now();
-  const workedMs = performance.now() - c.get("arrivedAt");
-  const events = [recorded].flat().filter((event) => !isRepeated(event, now, workedMs));
-  if (events.length > 0) inBackground(c)(keep(c, events, now));
+  const elapsedMs = performance.now() - c.get("arrivedAt");
+  const events = [inputs].flat().filter((event) => !isRetriedAcquire(event, now, elapsedMs));
+  if (events.length > 0) inBackground(c)(storeEvents(c, events, now));
 }
 
 /** The fencing token is approximately the time of the grant in microseconds, by the database's clock. */
@@ -33,20 +33,24 @@ function grantedAt(fence: number): number {
   return Math.floor(fence / 1000);
 }
 
-function isRepeated({ type, fence, waitedMs = 0 }: Recorded, now: number, workedMs: number): boolean {
+function isRetriedAcquire(
+  { type, fence, waitedMs = 0 }: EventInput,
+  now: number,
+  elapsedMs: number,
+): boolean {
   if (type !== "acquired" || fence === undefined || waitedMs > 0) return false;
-  return now - grantedAt(fence) > workedMs + CLOCKS_AGREE_MS;
+  return now - grantedAt(fence) > elapsedMs + MAX_CLOCK_SKEW_MS;
 }
 
-async function keep(c: ServiceContext, recorded: readonly Recorded[], now: number): Promise<void> {
+async function storeEvents(c: ServiceContext, inputs: readonly EventInput[], now: number): Promise<void> {
   const context = tenantContext(c);
   const actor = toActor(c.get("principal"));
-  const events = await Promise.all(recorded.map((event) => complete(event, actor, now)));
+  const events = await Promise.all(inputs.map((event) => toNewEvent(event, actor, now)));
   await writeEvents(context, events, { together: true });
 }
 
-async function complete(
-  { attempt, ...event }: Recorded,
+async function toNewEvent(
+  { attempt, ...event }: EventInput,
   actor: ReturnType<typeof toActor>,
   now: number,
 ): Promise<NewEvent> {
@@ -58,13 +62,18 @@ async function complete(
     at: type === "acquired" && fence !== undefined ? Math.min(now, grantedAt(fence)) : now,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),
-    heldMs: ENDS.has(type) && fence !== undefined ? heldFor(fence, expiresAt, now) : undefined,
+    heldMs:
+      END_EVENT_TYPES.has(type) && fence !== undefined ? holdDurationMs(fence, expiresAt, now) : undefined,
   };
 }
 
-const ENDS: ReadonlySet<Recorded["type"]> = new Set(["released", "expired", "lost", "broken"]);
+const END_EVENT_TYPES: ReadonlySet<EventInput["type"]> = new Set(["released", "expired", "lost", "broken"]);
 
-function heldFor(fence: number, expiresAt = Number.POSITIVE_INFINITY, now: number): number | undefined {
+function holdDurationMs(
+  fence: number,
+  expiresAt = Number.POSITIVE_INFINITY,
+  now: number,
+): number | undefined {
   const heldMs = Math.max(0, Math.min(now, expiresAt) - grantedAt(fence));
   return heldMs <= MAX_HOLD_MS ? heldMs : undefined;
 }

@@ -16,9 +16,9 @@ interface Renewal {
 
 const STORE_EVERY_MS = 30_000;
 /** How long a stored renewal outlives its lease, capped at the history's retention. */
-const KEPT_MS = DAY_MS;
+const RETENTION_MS = DAY_MS;
 
-const served = /* @__PURE__ */ mapPerService<Renewal & { readonly storedAt: number }>(10_000);
+const localRenewals = /* @__PURE__ */ mapPerService<Renewal & { readonly storedAt: number }>(10_000);
 
 /** Returns whether this instance has renewed the lease before. */
 export function rememberRenewal(
@@ -31,20 +31,23 @@ export function rememberRenewal(
   const key = toKey(context, name, holder);
   const at = Date.now();
   const renewal: Renewal = { at, expiresAt: Math.floor(at + remainingMs) };
-  const before = served(service).get(key);
+  const previous = localRenewals(service).get(key);
   // The first renewal only starts the timer, so short leases and short-lived instances cost nothing extra.
-  const { storedAt = at } = before ?? {};
-  const stores = at - storedAt >= STORE_EVERY_MS;
-  served(service).set(key, { ...renewal, storedAt: stores ? at : storedAt });
-  const px = Math.ceil(remainingMs) + Math.min(KEPT_MS, service.options.history.keepMs);
-  if (stores) waitUntil(db.redis.set(key, JSON.stringify(renewal), { px }));
-  return before !== undefined;
+  const { storedAt = at } = previous ?? {};
+  const shouldStore = at - storedAt >= STORE_EVERY_MS;
+  localRenewals(service).set(key, { ...renewal, storedAt: shouldStore ? at : storedAt });
+  const px = Math.ceil(remainingMs) + Math.min(RETENTION_MS, service.options.history.keepMs);
+  if (shouldStore) waitUntil(db.redis.set(key, JSON.stringify(renewal), { px }));
+  return previous !== undefined;
 }
 
-export function withServedRenewals(context: TenantContext, name: string, holds: Holds): Holds {
-  const known = served(context.service);
+export function withLocalRenewals(context: TenantContext, name: string, holds: Holds): Holds {
+  const renewals = localRenewals(context.service);
   return new Map(
-    [...holds].map(([holder, hold]) => [holder, renewed(hold, known.get(toKey(context, name, holder)))]),
+    [...holds].map(([holder, hold]) => [
+      holder,
+      applyRenewal(hold, renewals.get(toKey(context, name, holder))),
+    ]),
   );
 }
 
@@ -55,10 +58,10 @@ export async function withStoredRenewal(
   hold: Hold,
 ): Promise<Hold> {
   const text = await awaitReply(context.db.redis.get<string>(toKey(context, name, holder)));
-  return renewed(hold, readStored<Renewal>(text));
+  return applyRenewal(hold, readStored<Renewal>(text));
 }
 
-function renewed(hold: Hold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): Hold {
+function applyRenewal(hold: Hold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): Hold {
   // Ignore a renewal from before this lease was granted, because it belongs to an earlier lease of the same attempt.
   // The fencing token is the grant time in microseconds.
   const isOfThisLease = at * 1000 >= (hold.fence ?? 0);

@@ -2,14 +2,14 @@ import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { GRACE_MS } from "./expiries.ts";
 import type { Holds } from "./held-leases.ts";
-import { withServedRenewals } from "./renewals.ts";
+import { withLocalRenewals } from "./renewals.ts";
 
 // A lease can be renewed for hours without adding history events, such as while someone edits a document. The instance
 // serving those renewals doesn't need to keep checking the history. It trusts its last read until a request other than
 // a renewal arrives or a lease expires.
 
 /** What a step found when the history had no new events. */
-export interface Reading {
+export interface IdleSnapshot {
   readonly at: number;
   /** Leases on the locks whose stored expiration had passed. */
   readonly due: ReadonlyMap<string, Holds>;
@@ -21,51 +21,52 @@ export interface Reading {
  * How long a reading is trusted. This normally doesn't delay events that another instance adds in the meantime, because
  * each instance processes the events it adds. Those events only wait this long if the other instance dies.
  */
-const TRUSTED_MS = 300_000;
+const SNAPSHOT_TTL_MS = 300_000;
 /**
  * Renewing a lease doesn't update the expiration that history processing stored for it. Once that stored expiration is
  * this far in the past, processing must rewrite it. The rewrite also refreshes the TTLs of the Redis keys involved.
  */
-const MAX_BEHIND_MS = 1_800_000;
+const MAX_EXPIRY_LAG_MS = 1_800_000;
 
-const readings = /* @__PURE__ */ mapPerService<Reading>(1000);
-const activeAt = /* @__PURE__ */ mapPerService<number>(1000);
+const idleSnapshots = /* @__PURE__ */ mapPerService<IdleSnapshot>(1000);
+const lastActivityTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
-/** Saves the reading for `isQuiet` and returns whether there's nothing to process. */
-export function keepReading(context: TenantContext, reading: Reading): boolean {
-  readings(context.service).set(context.tenant ?? "", reading);
-  return areAllRenewed(context, reading);
+/** Saves the reading for `isHistoryIdle` and returns whether there's nothing to process. */
+export function saveIdleSnapshot(context: TenantContext, snapshot: IdleSnapshot): boolean {
+  idleSnapshots(context.service).set(context.tenant ?? "", snapshot);
+  return areAllRenewed(context, snapshot);
 }
 
 /** Call this for a request that may add events. */
-export function noteActivity({ service, tenant = "" }: TenantContext): void {
-  activeAt(service).set(tenant, Date.now());
+export function recordActivity({ service, tenant = "" }: TenantContext): void {
+  lastActivityTimes(service).set(tenant, Date.now());
 }
 
 /**
  * Whether this instance knows that the history has nothing to process.
  *
- * @param since - A saved `Reading` is ignored if it was taken before this time.
+ * @param since - A saved `IdleSnapshot` is ignored if it was taken before this time.
  */
-export function isQuiet(context: TenantContext, since = 0): boolean {
+export function isHistoryIdle(context: TenantContext, since = 0): boolean {
   const { service, tenant = "" } = context;
-  const reading = readings(service).get(tenant);
+  const snapshot = idleSnapshots(service).get(tenant);
   const now = Date.now();
   // A request's events are written after its response. A reading taken less than `GRACE_MS` after the request may have
   // missed them.
-  const writtenAt = (activeAt(service).get(tenant) ?? 0) + GRACE_MS;
-  if (reading === undefined || reading.at < Math.max(since, writtenAt)) return false;
-  if (Math.abs(now - reading.at) >= TRUSTED_MS || reading.nextDueAt <= now - GRACE_MS) return false;
-  return areAllRenewed(context, reading);
+  const writtenAt = (lastActivityTimes(service).get(tenant) ?? 0) + GRACE_MS;
+  if (snapshot === undefined || snapshot.at < Math.max(since, writtenAt)) return false;
+  if (Math.abs(now - snapshot.at) >= SNAPSHOT_TTL_MS || snapshot.nextDueAt <= now - GRACE_MS) return false;
+  return areAllRenewed(context, snapshot);
 }
 
-function areAllRenewed(context: TenantContext, { due }: Reading): boolean {
+function areAllRenewed(context: TenantContext, { due }: IdleSnapshot): boolean {
   const now = Date.now();
-  const maxBehindMs = Math.min(MAX_BEHIND_MS, context.service.options.history.keepMs / 100);
-  const endAfter = (holds: Holds, time: number) => [...holds.values()].every((hold) => hold.expiresAt > time);
+  const maxLagMs = Math.min(MAX_EXPIRY_LAG_MS, context.service.options.history.keepMs / 100);
+  const allExpireAfter = (holds: Holds, time: number) =>
+    [...holds.values()].every((hold) => hold.expiresAt > time);
   return [...due].every(
     ([name, stored]) =>
-      endAfter(stored, now - maxBehindMs) &&
-      endAfter(withServedRenewals(context, name, stored), now - GRACE_MS),
+      allExpireAfter(stored, now - maxLagMs) &&
+      allExpireAfter(withLocalRenewals(context, name, stored), now - GRACE_MS),
   );
 }

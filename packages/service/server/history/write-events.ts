@@ -1,39 +1,39 @@
 import { notify } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import { databaseProblem } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { noteUsage } from "../inventory/lock-index.ts";
+import { recordUsage } from "../inventory/lock-index.ts";
 import { appendEvents } from "./append.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
 
 /** How long duplicate reports of a loss are ignored. */
-const LOSS_KNOWN_MS = 86_400_000;
+const LOSS_DEDUPE_MS = 86_400_000;
 
 /** @param together - Whether the events can be batched with other requests' events and written after this resolves. */
 export async function writeEvents(
   context: TenantContext,
-  happened: readonly NewEvent[],
+  reportedEvents: readonly NewEvent[],
   { together = false }: { readonly together?: boolean } = {},
 ): Promise<void> {
-  const events = await withoutKnownLosses(context, happened);
+  const events = await withoutDuplicateLosses(context, reportedEvents);
   for (const event of events)
     notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
   if (events.length === 0 || !context.service.options.hasHistory) return;
-  await (together ? writeTogether : write)(context, events);
+  await (together ? writeBatched : write)(context, events);
 }
 
 async function write(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
-    const inUse = events
+    const namesInUse = events
       .filter(({ type }) => type === "acquired" || type === "queued")
       .map(({ name }) => name);
-    await Promise.all([appendEvents(context, events), noteUsage(context, inUse)]);
+    await Promise.all([appendEvents(context, events), recordUsage(context, namesInUse)]);
   } catch (error) {
     const reason = databaseProblem(error).logMessage;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });
@@ -41,7 +41,7 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
 }
 
 /** Both history processing and a paused holder can report the same expiration. */
-async function withoutKnownLosses(
+async function withoutDuplicateLosses(
   context: TenantContext,
   events: readonly NewEvent[],
 ): Promise<readonly NewEvent[]> {
@@ -53,52 +53,57 @@ async function withoutKnownLosses(
   const { losses: prefix } = context.keys;
   const pipeline = context.db.redis.pipeline();
   for (const { holder, name } of losses)
-    pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_KNOWN_MS });
+    pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_MS });
   // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
-  const answers = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
-  const known = new Set(losses.filter((_, i) => answers[i] === null));
-  return events.filter((event) => !known.has(event));
+  const replies = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
+  const duplicates = new Set(losses.filter((_, i) => replies[i] === null));
+  return events.filter((event) => !duplicates.has(event));
 }
 
-interface Unwritten {
+interface WriteBuffer {
   events: NewEvent[];
   /** When the current writer started its latest write, or 0 if there's no writer. */
   writingSince: number;
 }
 
 const PAUSE_MS = 50;
-const MAX_AT_ONCE = 200;
+const MAX_BATCH_SIZE = 200;
 /** Maximum events buffered while the database is unavailable. The oldest are dropped first. */
-const MAX_KEPT = 10_000;
+const MAX_BUFFERED_EVENTS = 10_000;
 /** Maximum writes one request makes on behalf of others. Edge runtimes limit its subrequests and duration. */
 const WRITES_PER_TURN = 20;
-const TURN_MS = 5000;
+const MAX_TURN_MS = 5000;
 /** A writer that takes longer is presumed terminated by its runtime. */
 const MAX_WRITE_MS = 15_000;
 
-const unwrittenEvents = /* @__PURE__ */ mapPerService<Unwritten>(1000);
+const writeBuffers = /* @__PURE__ */ mapPerService<WriteBuffer>(1000);
 
 /**
  * Writes the first event immediately and batches those that arrive meanwhile, so a busy service sends only a few writes
  * per second. Edge runtimes don't let requests share I/O, so one request writes everyone's events.
  */
-async function writeTogether(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+async function writeBatched(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
   const { service, tenant = "" } = context;
-  const all = unwrittenEvents(service);
-  const unwritten: Unwritten = all.get(tenant) ?? { events: [], writingSince: 0 };
-  all.set(tenant, unwritten);
-  unwritten.events.push(...events);
-  if (unwritten.events.length > MAX_KEPT) unwritten.events.splice(0, unwritten.events.length - MAX_KEPT);
-  const began = Date.now();
-  if (began - unwritten.writingSince < MAX_WRITE_MS) return;
+  const bufferByTenant = writeBuffers(service);
+  const buffer: WriteBuffer = bufferByTenant.get(tenant) ?? { events: [], writingSince: 0 };
+  bufferByTenant.set(tenant, buffer);
+  buffer.events.push(...events);
+  if (buffer.events.length > MAX_BUFFERED_EVENTS)
+    buffer.events.splice(0, buffer.events.length - MAX_BUFFERED_EVENTS);
+  const startedAt = Date.now();
+  if (startedAt - buffer.writingSince < MAX_WRITE_MS) return;
 
-  for (let i = 0; i < WRITES_PER_TURN && unwritten.events.length > 0 && Date.now() - began < TURN_MS; i++) {
-    unwritten.writingSince = Date.now();
-    await write(context, unwritten.events.splice(0, MAX_AT_ONCE));
-    if (unwritten.events.length > 0 && unwritten.events.length < MAX_AT_ONCE)
+  for (
+    let i = 0;
+    i < WRITES_PER_TURN && buffer.events.length > 0 && Date.now() - startedAt < MAX_TURN_MS;
+    i++
+  ) {
+    buffer.writingSince = Date.now();
+    await write(context, buffer.events.splice(0, MAX_BATCH_SIZE));
+    if (buffer.events.length > 0 && buffer.events.length < MAX_BATCH_SIZE)
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
-  unwritten.writingSince = 0;
+  buffer.writingSince = 0;
   // Write all remaining events at once. Otherwise they'd wait for the next request, which may not come soon.
-  await Promise.all(inParts(unwritten.events.splice(0), MAX_AT_ONCE).map((rest) => write(context, rest)));
+  await Promise.all(chunk(buffer.events.splice(0), MAX_BATCH_SIZE).map((batch) => write(context, batch)));
 }

@@ -28,16 +28,16 @@ export class Batch {
   #requests = 0;
 
   constructor({ redis, nodes }: Service) {
-    const send = this.#combine(redis);
+    const send = this.#createBatchedSend(redis);
     this.redis = new RedisClient(redis.address, createRequester(send));
     this.store = createBatchedStore(redis, send);
-    this.lockStores = nodes?.clients.map((node) => createBatchedStore(node, this.#combine(node))) ?? [
-      this.store,
-    ];
+    this.lockStores = nodes?.clients.map((node) =>
+      createBatchedStore(node, this.#createBatchedSend(node)),
+    ) ?? [this.store];
   }
 
   /** Resumable work checks this before each step. */
-  hasRequests(count: number): boolean {
+  hasRequestBudget(count: number): boolean {
     return this.#requests + count <= MAX_REQUESTS;
   }
 
@@ -50,49 +50,49 @@ export class Batch {
    * Collects commands and sends them together on the next event loop turn. If earlier commands are still in flight, it
    * keeps collecting until their reply arrives, for up to `MAX_WAIT_MS`.
    */
-  #combine(client: RedisClient): Send {
-    let waiting: Waiting[] = [];
+  #createBatchedSend(client: RedisClient): Send {
+    let pending: PendingSend[] = [];
     let previous: Promise<unknown> = Promise.resolve();
     const flush = async () => {
       await raceTimeout(systemClock, MAX_WAIT_MS, previous, undefined);
       await new Promise((resolve) => setTimeout(resolve, 0));
-      const groups = groupBySize(waiting);
-      waiting = [];
+      const groups = groupBySize(pending);
+      pending = [];
       this.#requests += groups.length;
-      previous = Promise.all(groups.map((group) => sendTogether(client, group)));
+      previous = Promise.all(groups.map((group) => sendGroup(client, group)));
     };
     return (commands) =>
       new Promise((resolve, reject) => {
-        waiting.push({ commands, resolve, reject });
-        if (waiting.length === 1) void flush();
+        pending.push({ commands, resolve, reject });
+        if (pending.length === 1) void flush();
       });
   }
 }
 
 type Send = (commands: readonly Command[]) => Promise<CommandReply[]>;
 
-interface Waiting {
+interface PendingSend {
   readonly commands: readonly Command[];
   resolve(replies: CommandReply[]): void;
   reject(error: unknown): void;
 }
 
-function groupBySize(waiting: readonly Waiting[]): Waiting[][] {
-  const groups: Waiting[][] = [];
+function groupBySize(pending: readonly PendingSend[]): PendingSend[][] {
+  const groups: PendingSend[][] = [];
   let size = Number.POSITIVE_INFINITY;
-  for (const one of waiting) {
-    const added = one.commands.reduce((sum, command) => sum + command.length, 0);
-    if (size + added > MAX_ARGUMENTS) {
+  for (const item of pending) {
+    const argCount = item.commands.reduce((sum, command) => sum + command.length, 0);
+    if (size + argCount > MAX_ARGUMENTS) {
       groups.push([]);
       size = 0;
     }
-    groups.at(-1)?.push(one);
-    size += added;
+    groups.at(-1)?.push(item);
+    size += argCount;
   }
   return groups;
 }
 
-async function sendTogether(client: RedisClient, group: readonly Waiting[]): Promise<void> {
+async function sendGroup(client: RedisClient, group: readonly PendingSend[]): Promise<void> {
   try {
     const replies = await client.sendAll(group.flatMap(({ commands }) => commands));
     for (const { commands, resolve } of group) resolve(replies.splice(0, commands.length));
@@ -113,14 +113,14 @@ function createRequester(send: Send): Requester {
 
 function createBatchedStore({ address }: RedisClient, send: Send): Store {
   // The client's errors include the commands, so only pass on our own description.
-  const failed = (error: unknown): SendOutcome[] => [
+  const toFailedOutcomes = (error: unknown): SendOutcome[] => [
     {
       retry: "network",
       text: (error instanceof DatabaseUnavailable && error.explanation) || "the request failed",
     },
   ];
   return createStore({
-    send: (commands) => (send(commands) as Promise<SendOutcome[]>).catch(failed),
+    send: (commands) => (send(commands) as Promise<SendOutcome[]>).catch(toFailedOutcomes),
     traits: traitsOf(new URL(address.url ?? "").href),
     scan: scanBy,
   });

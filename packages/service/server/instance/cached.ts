@@ -7,19 +7,19 @@ const MAX_TENANTS = 16;
  * Caches a value per tenant in this instance. Only results are shared, never pending reads, because edge runtimes don't
  * let requests share I/O.
  *
- * @param freshMs - How long to cache a value.
+ * @param getTtlMs - How long to cache a value.
  */
 export function cached<T>(
   read: (context: TenantContext) => Promise<T>,
-  freshMs: (value: T) => number,
+  getTtlMs: (value: T) => number,
 ): (context: TenantContext) => Promise<T> {
   const values = mapPerService<{ readonly value: T; readonly until: number }>(MAX_TENANTS);
   return async (context) => {
     const { service, tenant = "" } = context;
-    const known = values(service).get(tenant);
-    if (known && Date.now() < known.until) return known.value;
+    const entry = values(service).get(tenant);
+    if (entry && Date.now() < entry.until) return entry.value;
     const value = await read(context);
-    values(service).set(tenant, { value, until: Date.now() + freshMs(value) });
+    values(service).set(tenant, { value, until: Date.now() + getTtlMs(value) });
     return value;
   };
 }

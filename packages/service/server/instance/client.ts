@@ -48,7 +48,8 @@ export class RedisClient extends Redis {
 }
 
 /** Writes for which the service ignores the reply, or only uses it as a hint to renew a key early. */
-const PLAIN_WRITE = /^(set|del|p?expire|hset|hincrby|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
+const REPLY_OPTIONAL_COMMANDS =
+  /^(set|del|p?expire|hset|hincrby|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
 
 /** None of the service's values is `QUEUED`, so that reply means that the command's result was lost. */
 function checkReplies({ body }: UpstashRequest, response: unknown): void {
@@ -57,7 +58,7 @@ function checkReplies({ body }: UpstashRequest, response: unknown): void {
     if (!isQueued(reply)) continue;
     const [name, ...args] = commands[i] ?? [];
     // The reply to SET NX says who won a claim.
-    if (!PLAIN_WRITE.test(String(name)) || args.includes("nx")) throw new QueuedReply();
+    if (!REPLY_OPTIONAL_COMMANDS.test(String(name)) || args.includes("nx")) throw new QueuedReply();
   }
 }
 
@@ -74,9 +75,9 @@ function adaptRequests(send: Send, address: Address): Send {
 }
 
 /** Some servers parse JSON numbers as floats, and then pass a large integer to Redis as `6.048e+08`. */
-function toStrings(part: unknown): unknown {
-  if (Array.isArray(part)) return part.map(toStrings);
-  return typeof part === "number" ? String(part) : part;
+function toStrings(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(toStrings);
+  return typeof value === "number" ? String(value) : value;
 }
 
 /**

@@ -32,12 +32,12 @@ export type Route = RouteConfig & {
     body?: { content: { "application/json"?: { schema: z.ZodType } } };
   };
 };
-type Of<T> = T extends z.ZodType ? z.output<T> : undefined;
-type BodyOf<T> = T extends { content: { "application/json": { schema: infer S } } } ? Of<S> : undefined;
+type OutputOf<T> = T extends z.ZodType ? z.output<T> : undefined;
+type BodyOf<T> = T extends { content: { "application/json": { schema: infer S } } } ? OutputOf<S> : undefined;
 
 export interface Input<R extends Route> {
-  readonly params: Of<NonNullable<R["request"]>["params"]>;
-  readonly query: Of<NonNullable<R["request"]>["query"]>;
+  readonly params: OutputOf<NonNullable<R["request"]>["params"]>;
+  readonly query: OutputOf<NonNullable<R["request"]>["query"]>;
   readonly body: BodyOf<NonNullable<R["request"]>["body"]>;
 }
 

@@ -26,15 +26,15 @@ export function readStored<T extends object>(text: unknown): Partial<T> | undefi
 
 /** Stream entries are flat lists of alternating field names and values. */
 export function findField(fields: readonly string[], name: string): string | undefined {
-  const at = fields.findIndex((field, i) => i % 2 === 0 && field === name);
-  return at < 0 ? undefined : fields[at + 1];
+  const index = fields.findIndex((field, i) => i % 2 === 0 && field === name);
+  return index < 0 ? undefined : fields[index + 1];
 }
 
 /** Returns a 503, because the request may succeed on an up-to-date instance. */
-export function newerFormat(what: string): Problem {
+export function newerFormatProblem(subject: string): Problem {
   return new Problem(
     "newer-format",
-    `Cannot read ${what} because a newer version of Holdfast wrote it. Retry the request, and upgrade this service.`,
+    `Cannot read ${subject} because a newer version of Holdfast wrote it. Retry the request, and upgrade this service.`,
   );
 }
 
@@ -44,13 +44,13 @@ export const TIMEOUT_MS = 3000;
  * Awaits a Redis reply with a timeout. Converts the Redis client's errors to `Problem` errors, because the originals
  * quote the command and could leak secrets.
  */
-export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
-  const reply = asked.then((value) => ({ value }));
-  const inTime = await raceTimeout(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
+export async function awaitReply<T>(pendingReply: Promise<T>): Promise<T> {
+  const reply = pendingReply.then((value) => ({ value }));
+  const result = await raceTimeout(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
     throw databaseProblem(error);
   });
-  if (inTime === undefined) throw new DatabaseUnavailable();
-  return inTime.value;
+  if (result === undefined) throw new DatabaseUnavailable();
+  return result.value;
 }
 
 export function databaseProblem(error: unknown): Problem {
@@ -64,10 +64,14 @@ export function databaseProblem(error: unknown): Problem {
     return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);
   // Keep only the plain words at the start of the message, such as "ERR max requests limit exceeded". Drop any values
   // that follow.
-  const [why = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
-  return new Problem("refused", `The database rejected a command from this service${why && `: ${why}`}.`, {
-    members: { reason: findRefusalReason(message) },
-  });
+  const [summary = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
+  return new Problem(
+    "refused",
+    `The database rejected a command from this service${summary && `: ${summary}`}.`,
+    {
+      members: { reason: findRefusalReason(message) },
+    },
+  );
 }
 
 export class DatabaseUnavailable extends Problem {

@@ -6,33 +6,33 @@ import { misconfigured, Problem, type ProblemExtras } from "../problem.ts";
 
 export function toProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
-  if (error instanceof LockTimeoutError) return held("held", error.message, error);
-  if (error instanceof LockLostError) return lost(error);
+  if (error instanceof LockTimeoutError) return heldProblem("held", error.message, error);
+  if (error instanceof LockLostError) return lostProblem(error);
   if (error instanceof UnacknowledgedError && error.code === "unavailable")
     return new Problem("under-replicated", error.message);
-  if (error instanceof HoldfastError) return fromCode(error);
+  if (error instanceof HoldfastError) return problemFromErrorCode(error);
   return new Problem("internal", "Unexpected error. Check the lock service's logs.");
 }
 
-/** @param others - Problem members in addition to those in `state`. */
-export function held(
+/** @param extraMembers - Problem members in addition to those in `state`. */
+export function heldProblem(
   code: "held" | "queue-full",
   message: string,
   state: Partial<WaitState>,
-  others: ProblemExtras["members"] = {},
+  extraMembers: ProblemExtras["members"] = {},
 ): Problem {
   const fields = Object.keys(WAIT_FIELDS) as (keyof typeof WAIT_FIELDS)[];
   return new Problem(code, message, {
     headers: { "retry-after": String(Math.max(1, Math.ceil((state.freeInMs ?? 0) / 1000))) },
-    members: { ...Object.fromEntries(fields.map((field) => [field, state[field]])), ...others },
+    members: { ...Object.fromEntries(fields.map((field) => [field, state[field]])), ...extraMembers },
   });
 }
 
-function lost({ message, fence, reason }: LockLostError): Problem {
+function lostProblem({ message, fence, reason }: LockLostError): Problem {
   return new Problem("lost", message, { members: { reason, ...(fence > 0 && { fence }) } });
 }
 
-function fromCode({ code, message, reason }: HoldfastError): Problem {
+function problemFromErrorCode({ code, message, reason }: HoldfastError): Problem {
   switch (code) {
     case "invalid-argument":
     case "lost":
@@ -55,7 +55,7 @@ function withoutHost(message: string): string {
 }
 
 /** Omits the message, which could contain caller data. */
-export function unexpected(error: unknown): string {
+export function formatUnexpectedError(error: unknown): string {
   const { name, stack = "" } = error instanceof Error ? error : new Error("not an Error");
   const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));
   return [name, ...frames.map((frame) => frame.trim())].join(" ");

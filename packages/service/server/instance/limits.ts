@@ -13,7 +13,7 @@ export const MAX_CANCEL_MS = 300_000;
 /** The total timeout is split across this many tries. Each try still gets at least `ROUND_TRIP_MS`. */
 const TRIES_PER_LEASE = 3;
 
-export function timeLimits(lastsMs: number = MAX_REQUEST_MS): RunOptions {
-  const budgetMs = Math.min(Math.max(lastsMs, MIN_REQUEST_MS), MAX_REQUEST_MS);
+export function timeLimits(durationMs: number = MAX_REQUEST_MS): RunOptions {
+  const budgetMs = Math.min(Math.max(durationMs, MIN_REQUEST_MS), MAX_REQUEST_MS);
   return { budgetMs, attemptMs: Math.max(budgetMs / TRIES_PER_LEASE, ROUND_TRIP_MS) };
 }

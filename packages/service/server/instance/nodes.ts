@@ -13,10 +13,10 @@ export interface Nodes {
    *
    * @param stores - Overrides the nodes' stores.
    */
-  storeFor(waitUntil: (work: Promise<unknown>) => void, stores?: readonly Store[]): QuorumStore;
+  storeFor(waitUntil: (promise: Promise<unknown>) => void, stores?: readonly Store[]): QuorumStore;
 }
 
-const KNOWN = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restarts"];
+const QUORUM_OPTION_NAMES = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restarts"];
 
 export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes | undefined {
   const names = OPTION_NAMES;
@@ -26,14 +26,14 @@ export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes
   }
   checkNodes(nodes);
   try {
-    const options = checkKnown(quorum ?? {}, KNOWN, "option");
+    const options = checkKnown(quorum ?? {}, QUORUM_OPTION_NAMES, "option");
     const labels = nodes.map(({ label }, i) => label ?? `node-${i + 1}`);
     const stores = nodes.map(({ url, token }) => restStore({ url, token }));
     // Store node membership in the service's namespace, so all tenants share it. Otherwise each new tenant would have
     // to wait before the nodes could vote.
-    const shared = { ...options, labels, membership: namespace };
-    const storeFor: Nodes["storeFor"] = (waitUntil, given = stores) =>
-      quorumStore(given, { ...shared, waitUntil });
+    const sharedOptions = { ...options, labels, membership: namespace };
+    const storeFor: Nodes["storeFor"] = (waitUntil, nodeStores = stores) =>
+      quorumStore(nodeStores, { ...sharedOptions, waitUntil });
     storeFor(() => {}); // validates the options
     return { labels, clients: nodes.map((node) => new RedisClient(node)), storeFor };
   } catch (error) {
@@ -63,24 +63,24 @@ function checkNodes(nodes: readonly LockNode[]): void {
  * affecting the next. The token without the suffix covers all retries. It's also the attempt ID if the client didn't
  * provide one.
  */
-const RETRY_OWNER = /^(.+)\.[\w-]{8}$/;
+const RETRY_OWNER_PATTERN = /^(.+)\.[\w-]{8}$/;
 /** An owner token has at most 128 characters, including the retry suffix. */
 const MAX_OWNER_LENGTH = 128 - ".12345678".length;
 
 export function withOwnerLimit(commands: LockCommands): LockCommands {
   return {
     ...commands,
-    acquire: async (target, claim, ...rest) => commands.acquire(target, fitting(claim), ...rest),
-    acquireAll: async (names, claim, ...rest) => commands.acquireAll(names, fitting(claim), ...rest),
+    acquire: async (target, claim, ...rest) => commands.acquire(target, checkOwnerLength(claim), ...rest),
+    acquireAll: async (names, claim, ...rest) => commands.acquireAll(names, checkOwnerLength(claim), ...rest),
   };
 }
 
-function fitting(claim: Claim): Claim {
+function checkOwnerLength(claim: Claim): Claim {
   if (claim.owner.length <= MAX_OWNER_LENGTH) return claim;
   const detail = `must be at most ${MAX_OWNER_LENGTH} characters long for quorum (multi-node) locks.`;
   throw unprocessable([{ field: "owner", detail }]);
 }
 
 export function clientOwner(owner: string): string {
-  return RETRY_OWNER.exec(owner)?.[1] ?? owner;
+  return RETRY_OWNER_PATTERN.exec(owner)?.[1] ?? owner;
 }

@@ -6,7 +6,7 @@ import { batchedLockStore, type TenantContext } from "./tenant.ts";
  * Returns an inspector for the locks that job runs hold, or undefined without a quorum. A quorum stores these locks on
  * its nodes, apart from the run records. Without checking the nodes, a long run would look crashed.
  */
-export function findLocksOfRuns(context: TenantContext): InspectsLocks | undefined {
+export function createRunLockInspector(context: TenantContext): InspectsLocks | undefined {
   const { service } = context;
   if (!service.nodes) return undefined;
   const store = batchedLockStore(context);

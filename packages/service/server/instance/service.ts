@@ -15,36 +15,36 @@ export interface Service {
   readonly nodes: Nodes | undefined;
   readonly redis: RedisClient;
   /** On a quorum, the store's cleanup continues after the response. */
-  lockStore(waitUntil: (work: Promise<unknown>) => void): Store;
+  lockStore(waitUntil: (promise: Promise<unknown>) => void): Store;
   /** The namespace for a tenant's locks. The service's own keys start with `<namespace>:svc:`. */
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
 }
 
 /** Maximum number of cached services. An app normally has fewer. An evicted service is recreated on demand. */
-const MAX_KEPT = 32;
+const MAX_CACHED_SERVICES = 32;
 
 /**
  * Services, keyed by their serialized options. Edge runtimes don't let requests share connections. Requests can still
  * share a service there, because its stores open separate connections for each request.
  */
-const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_KEPT);
+const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_CACHED_SERVICES);
 /** Keyed by options object, to avoid serializing the options on every request. */
-const known = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();
+const serviceByOptions = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();
 
 export function getService(options: LockServiceOptions): Service {
-  const seen = known.get(options);
-  if (seen) return seen;
+  const cachedService = serviceByOptions.get(options);
+  if (cachedService) return cachedService;
   const key = JSON.stringify(options);
   const service = services.get(key) ?? createService(options);
   services.set(key, service);
-  known.set(options, service);
+  serviceByOptions.set(options, service);
   return service;
 }
 
-export function perService<T>(make: (service: Service) => T): (service: Service) => T {
+export function perService<T>(create: (service: Service) => T): (service: Service) => T {
   const valueByService = new WeakMap<Service, T>();
   return (service) => {
-    const value = valueByService.get(service) ?? make(service);
+    const value = valueByService.get(service) ?? create(service);
     valueByService.set(service, value);
     return value;
   };
@@ -54,8 +54,8 @@ export function mapPerService<V>(max: number): (service: Service) => Map<string,
   return perService(() => new BoundedMap<string, V>(max));
 }
 
-function createService(given: LockServiceOptions): Service {
-  const options = checkOptions(given);
+function createService(rawOptions: LockServiceOptions): Service {
+  const options = checkOptions(rawOptions);
   const { redis, acks, namespace } = options;
   const nodes = createNodes(options);
   try {

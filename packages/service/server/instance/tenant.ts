@@ -13,7 +13,7 @@ export interface TenantContext {
   readonly keys: ReturnType<typeof tenantKeys>;
   readonly db: Batch;
   readonly onEvent?: LockServiceOptions["onEvent"];
-  waitUntil(work: Promise<unknown>): void;
+  waitUntil(promise: Promise<unknown>): void;
 }
 
 export function tenantContext(c: ServiceContext): TenantContext {
@@ -23,10 +23,10 @@ export function tenantContext(c: ServiceContext): TenantContext {
 }
 
 export function forTenant(
-  common: Omit<TenantContext, "tenant" | "keys">,
+  baseContext: Omit<TenantContext, "tenant" | "keys">,
   tenant: string | undefined,
 ): TenantContext {
-  return { ...common, tenant, keys: tenantKeys(common.service, tenant) };
+  return { ...baseContext, tenant, keys: tenantKeys(baseContext.service, tenant) };
 }
 
 export function batchedLockStore({ service, db, waitUntil }: TenantContext): Store {
@@ -35,7 +35,7 @@ export function batchedLockStore({ service, db, waitUntil }: TenantContext): Sto
 
 /** All of a tenant's keys have a TTL. */
 function tenantKeys(service: Service, tenant: string | undefined) {
-  const key = (what: string) => `${service.namespaceOf({ tenant })}:svc:${what}`;
+  const key = (suffix: string) => `${service.namespaceOf({ tenant })}:svc:${suffix}`;
   return {
     /** A stream of events. A channel with the same name announces new entries. */
     events: key("events"),
@@ -72,7 +72,7 @@ function tenantKeys(service: Service, tenant: string | undefined) {
 
 /** Returns the keys shared by all tenants. All have a TTL. */
 export function sharedKeys({ options }: Service) {
-  const key = (what: string) => `${options.namespace}:svc:${what}`;
+  const key = (suffix: string) => `${options.namespace}:svc:${suffix}`;
   return {
     /** A sorted set of tenants by last activity. */
     tenants: key("tenants"),

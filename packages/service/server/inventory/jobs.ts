@@ -9,10 +9,10 @@ import {
   mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
-import { findLocksOfRuns } from "../instance/run-locks.ts";
+import { createRunLockInspector } from "../instance/run-locks.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import type { Scan } from "./scan.ts";
 import { addFoundTenants } from "./scan-results.ts";
@@ -24,7 +24,7 @@ import { addFoundTenants } from "./scan-results.ts";
 
 /** The stored format. Later versions may add fields. */
 export interface AllJobs {
-  readonly jobs: readonly SeenJob[];
+  readonly jobs: readonly JobSnapshot[];
   /** When all jobs were last read. */
   readonly readAt: number;
   readonly complete: boolean;
@@ -32,13 +32,13 @@ export interface AllJobs {
   readonly failures: string;
 }
 
-export type SeenJob = StuckBody["jobs"]["worst"][number] & {
+export type JobSnapshot = StuckBody["jobs"]["worst"][number] & {
   /** When to reread the job, which is when it becomes overdue if it hasn't run. Only set for infrequent jobs. */
   readonly checkAt?: number | undefined;
 };
 
 /** Interval between full reads, given the number of jobs. */
-export const JOBS_PACE = {
+export const JOBS_REFRESH_INTERVALS = {
   viewer: (count: number) => Math.min(1000 + count * 3000, 300_000),
   metrics: (count: number) => (count === 0 ? 60_000 : 300_000),
   alerts: () => 900_000,
@@ -48,10 +48,10 @@ export const JOBS_PACE = {
 const MAX_JOBS = 10_000;
 const JOBS_PER_REQUEST = 1000;
 /** Database requests per batch of jobs, including the extra reads for running jobs. */
-const REQUESTS_PER_PART = 4;
+const REQUESTS_PER_BATCH = 4;
 /** How many runs to read per job. One isn't enough, because a skipped run doesn't reveal the job's state. */
-const RUNS = 12;
-const RARE_MS = 7_200_000;
+const RUNS_PER_JOB = 12;
+const INFREQUENT_INTERVAL_MS = 7_200_000;
 const TTL_MS = 86_400_000;
 
 export async function readJobs(
@@ -60,21 +60,21 @@ export async function readJobs(
   maxAgeMs: (count: number) => number,
 ): Promise<AllJobs> {
   const { db, keys, service } = context;
-  const reading = db.redis.mget<(string | null)[]>(keys.jobs, failuresKey(service.namespaceOf(context)));
-  const [text, noted] = await awaitReply(reading);
+  const pendingReply = db.redis.mget<(string | null)[]>(keys.jobs, failuresKey(service.namespaceOf(context)));
+  const [text, recordedFailures] = await awaitReply(pendingReply);
   const stored = readStored<AllJobs>(text) as AllJobs | undefined;
-  const failures = noted ?? "";
+  const failures = recordedFailures ?? "";
   const isFresh =
     stored !== undefined &&
     Date.now() - stored.readAt < maxAgeMs(stored.jobs.length) &&
     !mayHaveMissedFailures(stored.failures, failures);
-  const all = isFresh
+  const allJobs = isFresh
     ? await readChanged(context, stored, failures)
     : await readAll(context, scan, stored, failures);
   // If this write fails, the next request rereads the jobs.
-  if (all !== stored)
-    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(all), { px: TTL_MS })).catch(() => {});
-  return all;
+  if (allJobs !== stored)
+    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(allJobs), { px: TTL_MS })).catch(() => {});
+  return allJobs;
 }
 
 async function readAll(
@@ -85,34 +85,34 @@ async function readAll(
 ): Promise<AllJobs> {
   const readAt = Date.now();
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
-  const listed = await list.names(MAX_JOBS, timeLimits());
+  const listedNames = await list.names(MAX_JOBS, timeLimits());
   // Also gather names from other sources, because the list can miss a job: adding it may have failed, or its name may
   // contain a lone surrogate.
-  const seen = (stored?.jobs ?? []).map(({ job }) => job);
-  const failed = findNewFailures(stored?.failures ?? "", failures);
-  const scanned = scan.exact?.get(context.tenant)?.jobs ?? [];
-  const names = [...new Set([...listed, ...seen, ...failed, ...scanned])];
-  const jobs: SeenJob[] = [];
-  const gone: string[] = [];
-  let complete = listed.length < MAX_JOBS;
-  for (const [i, part] of inParts(names, JOBS_PER_REQUEST).entries()) {
-    if (i > 0 && !context.db.hasRequests(REQUESTS_PER_PART)) {
+  const cachedNames = (stored?.jobs ?? []).map(({ job }) => job);
+  const failedNames = findNewFailures(stored?.failures ?? "", failures);
+  const scannedNames = scan.exact?.get(context.tenant)?.jobs ?? [];
+  const names = [...new Set([...listedNames, ...cachedNames, ...failedNames, ...scannedNames])];
+  const jobs: JobSnapshot[] = [];
+  const removedNames: string[] = [];
+  let complete = listedNames.length < MAX_JOBS;
+  for (const [i, batch] of chunk(names, JOBS_PER_REQUEST).entries()) {
+    if (i > 0 && !context.db.hasRequestBudget(REQUESTS_PER_BATCH)) {
       complete = false;
       break;
     }
-    const found = await readByName(context, part);
-    const there = new Set(found.map(({ job }) => job));
-    jobs.push(...found);
-    gone.push(...part.filter((name) => !there.has(name)));
+    const batchJobs = await readByName(context, batch);
+    const existingNames = new Set(batchJobs.map(({ job }) => job));
+    jobs.push(...batchJobs);
+    removedNames.push(...batch.filter((name) => !existingNames.has(name)));
   }
   const { service, tenant } = context;
   // A tenant that has jobs must stay in the tenant list, even while it's idle. Normally the scan keeps it there. On a
   // quorum, though, the scan covers only the nodes, which don't store jobs. If this write fails, the next read retries
   // it.
-  const keepsTenant = service.nodes && tenant !== undefined && jobs.length > 0;
+  const shouldKeepTenant = service.nodes && tenant !== undefined && jobs.length > 0;
   await Promise.all([
-    list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
-    keepsTenant && addFoundTenants(context, [tenant]).catch(() => {}),
+    list.remove(removedNames.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
+    shouldKeepTenant && addFoundTenants(context, [tenant]).catch(() => {}),
   ]);
   return { jobs, readAt, complete, failures };
 }
@@ -126,20 +126,21 @@ async function readChanged(context: TenantContext, stored: AllJobs, failures: st
   return { ...stored, failures, jobs: [...unchanged, ...(await readByName(context, [...names]))] };
 }
 
-async function readByName(context: TenantContext, names: readonly string[]): Promise<SeenJob[]> {
+async function readByName(context: TenantContext, names: readonly string[]): Promise<JobSnapshot[]> {
   const { db, service } = context;
-  const { read } = createJobOverview(db.store, service.namespaceOf(context), findLocksOfRuns(context));
-  return (await read(names, RUNS, timeLimits())).filter(jobExists).map(summarize);
+  const { read } = createJobOverview(db.store, service.namespaceOf(context), createRunLockInspector(context));
+  return (await read(names, RUNS_PER_JOB, timeLimits())).filter(jobExists).map(summarize);
 }
 
-function summarize(found: FoundJob): SeenJob {
-  const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(found);
-  const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
-  const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
-  const overdueMs = allowedDelayMs(found) + 1000;
+function summarize(foundJob: FoundJob): JobSnapshot {
+  const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(foundJob);
+  const latest = foundJob.runs.find((run) => run.state !== "skipped") ?? foundJob.runs[0];
+  const isInfrequent =
+    nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
+  const overdueMs = allowedDelayMs(foundJob) + 1000;
   // Find the first scheduled time after `now - overdueMs`. Looking back this far catches a scheduled time that just
   // passed but isn't overdue yet.
-  const dueAt = jobStatus({ ...found, now: found.now - overdueMs }).nextAt?.getTime();
+  const dueAt = jobStatus({ ...foundJob, now: foundJob.now - overdueMs }).nextAt?.getTime();
   return {
     job,
     state,
@@ -149,8 +150,8 @@ function summarize(found: FoundJob): SeenJob {
     lastSucceededAt: lastSucceededAt?.getTime() ?? null,
     error,
     checkAt:
-      isRare && !overdue && state !== "running" && dueAt
-        ? dueAt + overdueMs + Date.now() - found.now
+      isInfrequent && !overdue && state !== "running" && dueAt
+        ? dueAt + overdueMs + Date.now() - foundJob.now
         : undefined,
   };
 }
@@ -159,6 +160,6 @@ function summarize(found: FoundJob): SeenJob {
  * Checks `error` instead of `state`, because `jobStatus` keeps `error` set until the job succeeds. `state` can change
  * before then, such as when the next run starts.
  */
-export function hasFailed({ error }: SeenJob): boolean {
+export function hasFailed({ error }: JobSnapshot): boolean {
   return error !== null;
 }

@@ -1,5 +1,5 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import { awaitReply } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
@@ -11,12 +11,12 @@ import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 
 export const MAX_LOCKS = 50_000;
 /** An instance waits at least this long before it records the same lock name, or the same tenant's activity, again. */
-export const NOTE_EVERY_MS = 60_000;
+export const RECORD_INTERVAL_MS = 60_000;
 /**
  * How long a name stays in the index after it's written, even if the lock looks unused. Writes are throttled, so the
  * lock could be reacquired during this time without its name being written again.
  */
-const KEEP_NOTED_MS = 2 * NOTE_EVERY_MS;
+const MIN_RETENTION_MS = 2 * RECORD_INTERVAL_MS;
 const TTL_MS = 31 * 86_400_000;
 const NAMES_PER_COMMAND = 5000;
 /** A member that keeps the set from becoming empty, which would remove its TTL. It isn't a valid lock name. */
@@ -27,23 +27,23 @@ const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
  * database loses those writes, the scan finds the locks and tenants again. After a database flush, the scan runs
  * immediately.
  */
-const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
+const lastRecordedTimes = /* @__PURE__ */ mapPerService<number>(10_000);
 
-/** Records that the tenant is active and these locks are in use, at most once per `everyMs`. */
-export async function noteUsage(
+/** Records that the tenant is active and these locks are in use, at most once per `intervalMs`. */
+export async function recordUsage(
   context: TenantContext,
   names: readonly string[],
-  everyMs = NOTE_EVERY_MS,
+  intervalMs = RECORD_INTERVAL_MS,
 ): Promise<void> {
   const { service, db, tenant } = context;
   const now = Date.now();
-  const noted = notedAt(service);
-  const taken: string[] = [];
-  const isDue = (what: string) => {
-    const key = `${tenant ?? ""} ${what}`;
-    if (now - (noted.get(key) ?? 0) < everyMs) return false;
-    noted.set(key, now);
-    taken.push(key);
+  const recordedAt = lastRecordedTimes(service);
+  const markedKeys: string[] = [];
+  const isDue = (subject: string) => {
+    const key = `${tenant ?? ""} ${subject}`;
+    if (now - (recordedAt.get(key) ?? 0) < intervalMs) return false;
+    recordedAt.set(key, now);
+    markedKeys.push(key);
     return true;
   };
   const newNames = names.filter((name) => isDue(`name ${name}`));
@@ -55,7 +55,7 @@ export async function noteUsage(
     if (tenant !== undefined) writes.push(addTenants(context, [tenant], now));
   }
   await Promise.all(writes).catch((error) => {
-    for (const key of taken) noted.delete(key);
+    for (const key of markedKeys) recordedAt.delete(key);
     throw error;
   });
 }
@@ -85,28 +85,29 @@ async function dropOldest({ db, keys }: TenantContext): Promise<void> {
   if (at !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(at));
 }
 
-/** @param renews - Whether to always set the index's TTL. If false, it's only set on a new index. */
+/** @param refreshTtl - Whether to always set the index's TTL. If false, it's only set on a new index. */
 async function addNames(
   { db, keys }: TenantContext,
   names: readonly string[],
-  renews: boolean,
+  refreshTtl: boolean,
 ): Promise<void> {
   const members = [...new Set(names)].map((name) => ({ score: Date.now(), member: encodeName(name) }));
   const setTtl = () => db.redis.pexpire(keys.locks, TTL_MS);
-  const adding = inParts(members, NAMES_PER_COMMAND).map(async (part) => {
-    const added = await db.redis.zadd(keys.locks, PLACEHOLDER, ...part);
+  const writes = chunk(members, NAMES_PER_COMMAND).map(async (batch) => {
+    const addedCount = await db.redis.zadd(keys.locks, PLACEHOLDER, ...batch);
     // If more members were added than names, the placeholder was new, so this command created the index.
-    if (!renews && Number(added) > part.length) await setTtl();
+    if (!refreshTtl && Number(addedCount) > batch.length) await setTtl();
   });
-  await Promise.all([...adding, renews && setTtl()]);
+  await Promise.all([...writes, refreshTtl && setTtl()]);
 }
 
 export async function readIndex({ db, keys }: TenantContext): Promise<Map<string, number>> {
-  const flat = await awaitReply(
+  const namesAndScores = await awaitReply(
     db.redis.zrange<string[]>(keys.locks, -MAX_LOCKS - 1, -1, { withScores: true }),
   );
   const names = new Map<string, number>();
-  for (let i = 0; i < flat.length; i += 2) names.set(decodeName(String(flat[i])), Number(flat[i + 1]));
+  for (let i = 0; i < namesAndScores.length; i += 2)
+    names.set(decodeName(String(namesAndScores[i])), Number(namesAndScores[i + 1]));
   names.delete(PLACEHOLDER.member);
   return names;
 }
@@ -117,10 +118,10 @@ export async function pruneIndex(
   index: ReadonlyMap<string, number>,
   inUse: ReadonlySet<string>,
 ): Promise<void> {
-  const limit = Date.now() - KEEP_NOTED_MS;
-  const old = [...index].filter(([, at]) => at <= limit).map(([name]) => name);
-  const kept = old.filter((name) => inUse.has(name));
-  if (kept.length === old.length) return;
-  await addFoundNames(context, kept);
-  await awaitReply(context.db.redis.zremrangebyscore(context.keys.locks, 0, limit));
+  const cutoff = Date.now() - MIN_RETENTION_MS;
+  const oldNames = [...index].filter(([, at]) => at <= cutoff).map(([name]) => name);
+  const namesToKeep = oldNames.filter((name) => inUse.has(name));
+  if (namesToKeep.length === oldNames.length) return;
+  await addFoundNames(context, namesToKeep);
+  await awaitReply(context.db.redis.zremrangebyscore(context.keys.locks, 0, cutoff));
 }

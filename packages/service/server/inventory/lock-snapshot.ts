@@ -1,7 +1,7 @@
 import type { RecordedLock } from "@holdfast/sdk/commands";
 
 /** A lock whose times use this service's clock. `waitingSince` is when the first live waiter joined the queue. */
-export type SeenLock = Omit<RecordedLock, "holder"> & {
+export type LockSnapshot = Omit<RecordedLock, "holder"> & {
   readonly gone?: number;
   /** `waitingSince` on the database's clock, which is stable across reads. */
   readonly joinedAt?: number | undefined;
@@ -18,19 +18,19 @@ export type SeenLock = Omit<RecordedLock, "holder"> & {
     | undefined;
 };
 
-export function liveWaiters({ waiting, gone = 0 }: SeenLock): number {
+export function countLiveWaiters({ waiting, gone = 0 }: LockSnapshot): number {
   return Math.max(0, waiting - gone);
 }
 
-export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: SeenLock): boolean {
+export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: LockSnapshot): boolean {
   return holders > (holder ? 1 : 0) && !hasOldestHolder;
 }
 
-export function isElection(attempt: string | undefined): boolean {
+export function isElectionAttempt(attempt: string | undefined): boolean {
   return /^(hf\.[\w-]{16}\.election-|election:)/.test(attempt ?? "");
 }
 
 /** Whether this is an election lock, which the leader holds for its whole lifetime while candidates wait. */
-export function isLeadership({ holder }: SeenLock): boolean {
-  return isElection(holder?.attempt);
+export function isElectionLock({ holder }: LockSnapshot): boolean {
+  return isElectionAttempt(holder?.attempt);
 }

@@ -1,18 +1,18 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
 import { buildKeys, listNamedLocks } from "@holdfast/sdk/internal";
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import { cached } from "../instance/cached.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
-import { addInspections, type ShownHolder } from "./inspections.ts";
+import { addInspections, type HolderSelection } from "./inspections.ts";
 import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
-import type { SeenLock } from "./lock-snapshot.ts";
-import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
+import type { LockSnapshot } from "./lock-snapshot.ts";
+import { advanceScan, SCAN_STEP_INTERVALS, type Scan } from "./scan.ts";
 
 /** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
 export interface AllLocks {
-  readonly locks: readonly SeenLock[];
+  readonly locks: readonly LockSnapshot[];
   readonly readAt: number;
   /** See {@link Scan}. */
   readonly scannedAt: number | undefined;
@@ -29,102 +29,106 @@ const NAMES_PER_MGET = 1000;
 /** Quorum nodes are read with a script, and scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
 /**
- * A result is cached for this long multiplied by its number of locks. Results with up to `FEW_LOCKS` locks aren't
+ * A result is cached for this long multiplied by its number of locks. Results with up to `MAX_UNCACHED_LOCKS` locks aren't
  * cached, so new locks appear immediately.
  */
-const FRESH_PER_LOCK_MS = 0.5;
-const FEW_LOCKS = 200;
+const CACHE_MS_PER_LOCK = 0.5;
+const MAX_UNCACHED_LOCKS = 200;
 
-export const viewLocks = /* @__PURE__ */ cached(
+export const readLocksCached = /* @__PURE__ */ cached(
   async (context) => {
-    const scan = await advanceScan(context, SCAN_PACE.viewer, READ_REQUESTS);
+    const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, READ_REQUESTS);
     return { ...(await readLocks(context, scan, "ending first")), scan };
   },
-  ({ locks }) => (locks.length > FEW_LOCKS ? locks.length * FRESH_PER_LOCK_MS : 0),
+  ({ locks }) => (locks.length > MAX_UNCACHED_LOCKS ? locks.length * CACHE_MS_PER_LOCK : 0),
 );
 
-export async function readLocks(context: TenantContext, scan: Scan, shown: ShownHolder): Promise<AllLocks> {
+export async function readLocks(
+  context: TenantContext,
+  scan: Scan,
+  holderSelection: HolderSelection,
+): Promise<AllLocks> {
   const readAt = Date.now();
   const index = scan.exact ? undefined : await readIndex(context);
   const names = [...(index?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
-  let known: SeenLock[] = [];
+  let existingLocks: LockSnapshot[] = [];
   let readCount = 0;
-  for (const part of inParts(names, NAMES_PER_REQUEST)) {
-    if (readCount > 0 && !context.db.hasRequests(1)) break;
-    known = known.concat(await readNamedLocks(context, part));
-    readCount += part.length;
+  for (const batch of chunk(names, NAMES_PER_REQUEST)) {
+    if (readCount > 0 && !context.db.hasRequestBudget(1)) break;
+    existingLocks = existingLocks.concat(await readNamedLocks(context, batch));
+    readCount += batch.length;
   }
-  const inUse = known.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
+  const inUse = existingLocks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
   const isPrunable = index !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
-    addInspections(context, inUse, shown),
+    addInspections(context, inUse, holderSelection),
     // Prune only names that have no record. A released lock keeps its record for a minute. If pruning fails, the next
     // reader can do it.
-    isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
+    isPrunable && pruneIndex(context, index, new Set(existingLocks.map(({ name }) => name))).catch(() => {}),
   ]);
   const allRead = readCount === names.length && names.length < MAX_LOCKS;
   return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
 }
 
 /** Reads the named locks, omitting those that don't exist. */
-export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
-  return (context.service.nodes ? surveyNodes : readRecords)(context, names);
+export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
+  return (context.service.nodes ? readFromNodes : readRecords)(context, names);
 }
 
-async function readRecords(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
+async function readRecords(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
   const namespace = context.service.namespaceOf(context);
   const keys = names.map((name) => buildKeys(namespace, name)[0] ?? "");
   const pipeline = context.db.redis.pipeline().time();
-  for (const part of inParts(keys, NAMES_PER_MGET)) pipeline.mget(...part);
-  const [[seconds, micros], ...parts] = await awaitReply(
+  for (const batch of chunk(keys, NAMES_PER_MGET)) pipeline.mget(...batch);
+  const [[seconds, micros], ...batches] = await awaitReply(
     pipeline.exec<[[string, string], ...(string | null)[][]]>(),
   );
   const serverNow = Number(seconds) * 1000 + Math.floor(Number(micros) / 1000);
-  const ahead = Date.now() - serverNow;
-  return parts.flat().flatMap((text, i) => {
+  const clockOffsetMs = Date.now() - serverNow;
+  return batches.flat().flatMap((text, i) => {
     try {
       const lock = readRecord(namespace, keys[i] ?? "", text ?? "", serverNow);
-      return lock ? [toLocalTime(lock, ahead)] : [];
+      return lock ? [toLocalTime(lock, clockOffsetMs)] : [];
     } catch {
       return []; // This value isn't a valid lock record. Skip it, so the other locks are still returned.
     }
   });
 }
 
-function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, ahead: number): SeenLock {
-  const local = (at: number | undefined) => (at === undefined ? undefined : at + ahead);
+function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, clockOffsetMs: number): LockSnapshot {
+  const toLocal = (at: number | undefined) => (at === undefined ? undefined : at + clockOffsetMs);
   return {
     ...lock,
-    waitingSince: local(waitingSince),
+    waitingSince: toLocal(waitingSince),
     joinedAt: waitingSince,
     holder: holder && {
       ...holder,
       hash: undefined,
-      since: Math.floor(holder.fence / 1000) + ahead,
-      renewedAt: local(holder.renewedAt),
-      expiresAt: holder.expiresAt + ahead,
+      since: Math.floor(holder.fence / 1000) + clockOffsetMs,
+      renewedAt: toLocal(holder.renewedAt),
+      expiresAt: holder.expiresAt + clockOffsetMs,
     },
   };
 }
 
 /** Reads locks from a quorum's nodes, where a lock has no single record. */
-async function surveyNodes(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
+async function readFromNodes(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
-  const parts = inParts(names, NAMES_PER_SCRIPT).map((part) =>
-    listNamedLocks(store, namespace, part, timeLimits()),
+  const batches = chunk(names, NAMES_PER_SCRIPT).map((batch) =>
+    listNamedLocks(store, namespace, batch, timeLimits()),
   );
-  return (await Promise.all(parts)).flat().map(({ serverNow, holder, ...lock }) => {
-    const local = (at: number) => Math.floor(at + Date.now() - serverNow);
+  return (await Promise.all(batches)).flat().map(({ serverNow, holder, ...lock }) => {
+    const toLocal = (at: number) => Math.floor(at + Date.now() - serverNow);
     return {
       ...lock,
       waitingSince: undefined,
       holder: holder && {
         ...holder,
         attempt: undefined,
-        since: local(holder.since),
-        renewedAt: holder.renewedAt && local(holder.renewedAt),
-        expiresAt: local(holder.expiresAt),
+        since: toLocal(holder.since),
+        renewedAt: holder.renewedAt && toLocal(holder.renewedAt),
+        expiresAt: toLocal(holder.expiresAt),
       },
     };
   });

@@ -1,26 +1,30 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
-import { SHOWN } from "@holdfast/sdk/internal";
-import { mayHideOlderHolder, type SeenLock } from "./lock-snapshot.ts";
+import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
+import { type LockSnapshot, mayHideOlderHolder } from "./lock-snapshot.ts";
 
 /** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
 const MAX_INSPECTED = 50;
 
-export function chooseSharedLocks(locks: readonly SeenLock[]): SeenLock[] {
+export function chooseSharedLocks(locks: readonly LockSnapshot[]): LockSnapshot[] {
   const shared = locks.filter(mayHideOlderHolder);
   return shared.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED);
 }
 
 /** Lists show the holder whose lease expires first, which would hide a stuck holder from alerts and metrics. */
-export function withOldestHolder(lock: SeenLock, { holders, used, serverNow }: InspectReply): SeenLock {
+export function withOldestHolder(
+  lock: LockSnapshot,
+  { holders, used, serverNow }: InspectReply,
+): LockSnapshot {
   if (!mayHideOlderHolder(lock)) return lock;
   const [oldest] = holders.toSorted((a, b) => a.fence - b.fence);
   if (!oldest) return { ...lock, hasOldestHolder: true };
   const { hash, fence, expiry, mode, metadata } = oldest;
-  const aheadMs = Date.now() - serverNow;
-  const since = Math.floor(fence / 1000) + aheadMs;
+  const clockOffsetMs = Date.now() - serverNow;
+  const since = Math.floor(fence / 1000) + clockOffsetMs;
   return {
     ...lock,
-    hasOldestHolder: holders.length < SHOWN || holders.reduce((sum, { weight }) => sum + weight, 0) >= used,
-    holder: { attempt: undefined, hash, fence, since, expiresAt: expiry + aheadMs, mode, metadata },
+    hasOldestHolder:
+      holders.length < INSPECT_LIMIT || holders.reduce((sum, { weight }) => sum + weight, 0) >= used,
+    holder: { attempt: undefined, hash, fence, since, expiresAt: expiry + clockOffsetMs, mode, metadata },
   };
 }

@@ -1,17 +1,20 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
-import type { SeenLock } from "./lock-snapshot.ts";
+import type { LockSnapshot } from "./lock-snapshot.ts";
 
 /** How many of the longest queues to inspect. Each inspection costs a few commands. */
-const MAX_LONGEST = 50;
+const MAX_LONGEST_QUEUES = 50;
 /**
  * A queue that isn't among the longest is inspected once its first waiter has waited this long, which is the minimum
  * alert threshold.
  */
-const OLD_MS = 60_000;
-const MAX_OLD = 500;
+const OLD_QUEUE_AGE_MS = 60_000;
+const MAX_OLD_QUEUES = 500;
 
 /** A killed process stays queued until it reaches the front, and only inspecting the lock reveals that it's dead. */
-export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }: InspectReply): SeenLock {
+export function withLiveWaiters(
+  lock: LockSnapshot,
+  { waiters, waiting, serverNow }: InspectReply,
+): LockSnapshot {
   const alive = waiters.filter(({ gone }) => !gone);
   // If all inspected waiters are dead, assume that the rest of the queue is alive. Use the last inspected waiter's join
   // time, because the waiters behind it can't have joined any earlier.
@@ -20,17 +23,17 @@ export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }:
   return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };
 }
 
-export function chooseQueues(locks: readonly SeenLock[]): SeenLock[] {
+export function chooseQueues(locks: readonly LockSnapshot[]): LockSnapshot[] {
   const queues = locks.filter(({ waiting }) => waiting > 0).sort((a, b) => b.waiting - a.waiting);
-  const since = ({ waitingSince = Number.POSITIVE_INFINITY }: SeenLock) => waitingSince;
-  const old = queues
-    .slice(MAX_LONGEST)
-    .filter((lock) => Date.now() - since(lock) >= OLD_MS)
-    .sort((a, b) => since(a) - since(b));
-  return [...queues.slice(0, MAX_LONGEST), ...old.slice(0, MAX_OLD)];
+  const waitStartOf = ({ waitingSince = Number.POSITIVE_INFINITY }: LockSnapshot) => waitingSince;
+  const oldQueues = queues
+    .slice(MAX_LONGEST_QUEUES)
+    .filter((lock) => Date.now() - waitStartOf(lock) >= OLD_QUEUE_AGE_MS)
+    .sort((a, b) => waitStartOf(a) - waitStartOf(b));
+  return [...queues.slice(0, MAX_LONGEST_QUEUES), ...oldQueues.slice(0, MAX_OLD_QUEUES)];
 }
 
 /** Counts uninspected queues, whose waiters are all assumed alive. */
-export function countUncheckedQueues(locks: readonly SeenLock[]): number {
+export function countUncheckedQueues(locks: readonly LockSnapshot[]): number {
   return locks.filter(({ waiting, gone }) => waiting > 0 && gone === undefined).length;
 }

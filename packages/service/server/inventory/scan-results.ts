@@ -2,7 +2,7 @@ import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
 import { createJobOverview } from "@holdfast/sdk/internal";
 import { tenant as tenantName } from "../../protocol/index.ts";
-import { inParts } from "../arrays.ts";
+import { chunk } from "../arrays.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import type { Service } from "../instance/service.ts";
@@ -10,50 +10,50 @@ import { forTenant, type TenantContext } from "../instance/tenant.ts";
 import { addFoundNames, addTenants } from "./lock-index.ts";
 
 /** Lock and job names found by a scan, by tenant. The operator's are under `undefined`. */
-export type Found = ReadonlyMap<
+export type NamesByTenant = ReadonlyMap<
   string | undefined,
   { readonly locks: Set<string>; readonly jobs: Set<string> }
 >;
 
 /** Matches a lock or job record's key, without the service namespace. */
-const KEY = /^(?:\.(?<tenant>[^:]+))?:\{(?:(?<lock>[^{}]+)\}|cron:(?<job>[^{}]+)\}:job)$/;
+const RECORD_KEY_PATTERN = /^(?:\.(?<tenant>[^:]+))?:\{(?:(?<lock>[^{}]+)\}|cron:(?<job>[^{}]+)\}:job)$/;
 /** Tenants found only by the scan are backdated by this much so they don't look recently active. */
-const FOUND_AGO_MS = 3_600_000;
+const TENANT_BACKDATE_MS = 3_600_000;
 const JOBS_PER_COMMAND = 100;
 
 /** Groups scanned keys into lock and job names by tenant, ignoring unrelated keys that resemble ours. */
-export function sortKeys({ options }: Service, keys: readonly string[]): Found {
-  const found = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
+export function groupKeysByTenant({ options }: Service, keys: readonly string[]): NamesByTenant {
+  const namesByTenant = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
   for (const key of keys) {
-    const { tenant, lock, job } = KEY.exec(key.slice(options.namespace.length))?.groups ?? {};
+    const { tenant, lock, job } = RECORD_KEY_PATTERN.exec(key.slice(options.namespace.length))?.groups ?? {};
     const encoded = lock ?? job;
     if (encoded === undefined || encodeName(decodeName(encoded)) !== encoded) continue;
-    if (tenant !== undefined && !found.has(tenant) && !tenantName.safeParse(tenant).success) continue;
-    const names = found.get(tenant) ?? { locks: new Set(), jobs: new Set() };
-    found.set(tenant, names);
+    if (tenant !== undefined && !namesByTenant.has(tenant) && !tenantName.safeParse(tenant).success) continue;
+    const names = namesByTenant.get(tenant) ?? { locks: new Set(), jobs: new Set() };
+    namesByTenant.set(tenant, names);
     (lock === undefined ? names.jobs : names.locks).add(decodeName(encoded));
   }
-  return found;
+  return namesByTenant;
 }
 
-export async function storeFound(context: TenantContext, found: Found): Promise<void> {
-  const tenants = [...found.keys()].filter((tenant) => tenant !== undefined);
-  const ofTenants = [...found].flatMap(([tenant, { locks, jobs }]) => {
-    const own = forTenant(context, tenant);
-    return [addFoundNames(own, [...locks]), listJobs(own, [...jobs])];
+export async function storeScanResults(context: TenantContext, namesByTenant: NamesByTenant): Promise<void> {
+  const tenants = [...namesByTenant.keys()].filter((tenant) => tenant !== undefined);
+  const nameWrites = [...namesByTenant].flatMap(([tenant, { locks, jobs }]) => {
+    const tenantScope = forTenant(context, tenant);
+    return [addFoundNames(tenantScope, [...locks]), addToJobList(tenantScope, [...jobs])];
   });
-  const listed = tenants.length > 0 && addFoundTenants(context, tenants);
-  await Promise.all([listed, ...ofTenants]);
+  const tenantListWrite = tenants.length > 0 && addFoundTenants(context, tenants);
+  await Promise.all([tenantListWrite, ...nameWrites]);
 }
 
 /** Adds these tenants to the tenant list, so metrics and alerts keep covering them. */
 export async function addFoundTenants(context: TenantContext, tenants: readonly string[]): Promise<void> {
-  await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
+  await awaitReply(addTenants(context, tenants, Date.now() - TENANT_BACKDATE_MS));
 }
 
 /** Jobs normally add themselves, but a job that has only run on Holdfast's first release isn't listed yet. */
-async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
+async function addToJobList(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
-  const parts = inParts(jobs, JOBS_PER_COMMAND);
-  await Promise.all(parts.map((part) => list.add(part, TASK_LIMITS.keepForMs.max, timeLimits())));
+  const batches = chunk(jobs, JOBS_PER_COMMAND);
+  await Promise.all(batches.map((batch) => list.add(batch, TASK_LIMITS.keepForMs.max, timeLimits())));
 }

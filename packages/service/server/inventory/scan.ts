@@ -3,38 +3,38 @@ import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
-import { type Found, sortKeys, storeFound } from "./scan-results.ts";
+import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-results.ts";
 
 /**
  * Finds locks that SDKs acquire directly, which the service can't otherwise discover. All tenants and instances share
  * one scan: progress is stored in the database, and results go into each tenant's index.
  *
  * A pass over the database takes one step per 10,000 keys. To limit cost, passes start at least `steps * pace` apart,
- * where `pace` is a value from `SCAN_PACE`.
+ * where `pace` is a value from `SCAN_STEP_INTERVALS`.
  */
 
 /** Time budgeted per step. Each step is one billed command. */
-export const SCAN_PACE = { viewer: 15_000, monitor: 120_000 } as const;
-type Pace = (typeof SCAN_PACE)[keyof typeof SCAN_PACE];
+export const SCAN_STEP_INTERVALS = { viewer: 15_000, monitor: 120_000 } as const;
+type StepInterval = (typeof SCAN_STEP_INTERVALS)[keyof typeof SCAN_STEP_INTERVALS];
 
 const KEYS_PER_STEP = 10_000;
-/** How many steps a pass can run ahead of the schedule that `SCAN_PACE` sets. */
+/** How many steps a pass can run ahead of the schedule that `SCAN_STEP_INTERVALS` sets. */
 const BURST_STEPS = 100;
-const MAX_MS = 3000;
+const MAX_SCAN_MS = 3000;
 /** Extra requests needed to read locks and jobs, per additional quorum node. */
 const REQUESTS_PER_NODE = 3;
 /** If a request fails after claiming steps, another can claim them after this long. */
-const CLAIMED_MS = 10_000;
+const CLAIM_TTL_MS = 10_000;
 const TTL_MS = 31 * 86_400_000;
 const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
 const HOUR_MS = 3_600_000;
 
-interface Pass {
+interface ScanPass {
   readonly startedAt: number;
   readonly steps: number;
 }
 
-interface CurrentPass extends Pass {
+interface CurrentPass extends ScanPass {
   readonly node: number;
   readonly cursor: string;
   /** Number of nodes skipped. */
@@ -45,7 +45,7 @@ interface CurrentPass extends Pass {
 interface Progress {
   readonly current?: CurrentPass | undefined;
   /** The latest complete pass. */
-  readonly last?: Pass | undefined;
+  readonly last?: ScanPass | undefined;
 }
 
 export interface Scan {
@@ -53,55 +53,62 @@ export interface Scan {
    * Lock and job names by tenant. Set only if one step covers the whole database; otherwise, read the names from the
    * indexes.
    */
-  readonly exact?: Found;
+  readonly exact?: NamesByTenant;
   /** When the latest complete pass started. Locks that SDKs acquired directly since then may be missing. */
   readonly scannedAt: number | undefined;
-  /** False if no pass has completed, or if the last pass is much older than expected at the `SCAN_PACE` rate. */
+  /** False if no pass has completed, or if the last pass is much older than expected at the `SCAN_STEP_INTERVALS` rate. */
   readonly complete: boolean;
   /** When the scan can take its next step. */
   readonly nextAt: number;
 }
 
-/** @param reserve - How many database requests the caller needs afterward. */
-export async function advanceScan(context: TenantContext, pace: Pace, reserve: number): Promise<Scan> {
+/** @param reservedRequests - How many database requests the caller needs afterward. */
+export async function advanceScan(
+  context: TenantContext,
+  stepIntervalMs: StepInterval,
+  reservedRequests: number,
+): Promise<Scan> {
   const { service, db } = context;
   const { scan: key } = sharedKeys(service);
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
-  const isDue = () => nextStepAt(progress, pace) <= Date.now();
+  const isDue = () => nextStepAt(progress, stepIntervalMs) <= Date.now();
   // Claim the next steps only if there's stored progress. If there's none, the database may be small. A small database
   // needs no claim, because each caller scans it separately.
-  if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
-    return describe(stored, pace);
+  if (
+    stored &&
+    !(isDue() && db.hasRequestBudget(reservedRequests + 1) && (await claimSteps(context, stored)))
+  )
+    return toScanStatus(stored, stepIntervalMs);
   const keys: string[][] = [];
-  const until = Date.now() + MAX_MS;
+  const deadline = Date.now() + MAX_SCAN_MS;
   const nodeCount = db.lockStores.length;
   // Keep some of the request budget for reading the additional quorum nodes, but only after taking as many steps as
   // there are nodes. If those requests were reserved from the start, a large quorum would never be scanned.
-  const leftForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
-  while (isDue() && Date.now() < until && db.hasRequests(reserve + leftForNodes())) {
+  const requestsForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
+  while (isDue() && Date.now() < deadline && db.hasRequestBudget(reservedRequests + requestsForNodes())) {
     const step = await takeStep(context, progress);
     keys.push(step.keys);
     progress = step.progress;
     if (!progress.current) break;
   }
-  if (keys.length === 0) return describe(progress, pace);
+  if (keys.length === 0) return toScanStatus(progress, stepIntervalMs);
 
-  const found = sortKeys(service, keys.flat());
-  const isSmall = !stored?.current && !progress.current && keys.length <= nodeCount;
-  if (isSmall) {
+  const namesByTenant = groupKeysByTenant(service, keys.flat());
+  const isSmallDatabase = !stored?.current && !progress.current && keys.length <= nodeCount;
+  if (isSmallDatabase) {
     if (stored) await awaitReply(db.redis.del(key)).catch(() => {});
-    return { ...describe(progress, pace), exact: found };
+    return { ...toScanStatus(progress, stepIntervalMs), exact: namesByTenant };
   }
   try {
     // Store the names first, so progress never gets ahead of them.
-    await storeFound(context, found);
+    await storeScanResults(context, namesByTenant);
     await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
-    return describe(progress, pace);
+    return toScanStatus(progress, stepIntervalMs);
   } catch {
     // The database may be full or read-only. Fall back to the previous pass: its names are still stored, and the caller
     // shows their age.
-    return describe(stored ?? {}, pace);
+    return toScanStatus(stored ?? {}, stepIntervalMs);
   }
 }
 
@@ -112,33 +119,34 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
 async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};
   const key = `${sharedKeys(service).scan}:claim:${startedAt}:${steps}`;
-  const claiming = db.redis.set(key, "1", { nx: true, px: CLAIMED_MS });
-  return (await awaitReply(claiming).catch(() => null)) !== null;
+  const claimReply = db.redis.set(key, "1", { nx: true, px: CLAIM_TTL_MS });
+  return (await awaitReply(claimReply).catch(() => null)) !== null;
 }
 
-function nextStepAt({ current, last }: Progress, pace: Pace): number {
-  if (current) return current.startedAt + (current.steps - BURST_STEPS) * pace;
-  return last ? last.startedAt + last.steps * pace : 0;
+function nextStepAt({ current, last }: Progress, stepIntervalMs: StepInterval): number {
+  if (current) return current.startedAt + (current.steps - BURST_STEPS) * stepIntervalMs;
+  return last ? last.startedAt + last.steps * stepIntervalMs : 0;
 }
 
-function describe(progress: Progress, pace: Pace): Scan {
+function toScanStatus(progress: Progress, stepIntervalMs: StepInterval): Scan {
   const { last } = progress;
   const complete =
-    last !== undefined && Date.now() - last.startedAt < HOUR_MS + 2 * last.steps * SCAN_PACE.monitor;
-  return { scannedAt: last?.startedAt, complete, nextAt: nextStepAt(progress, pace) };
+    last !== undefined &&
+    Date.now() - last.startedAt < HOUR_MS + 2 * last.steps * SCAN_STEP_INTERVALS.monitor;
+  return { scannedAt: last?.startedAt, complete, nextAt: nextStepAt(progress, stepIntervalMs) };
 }
 
 async function takeStep(context: TenantContext, { current, last }: Progress) {
   const { lockStores } = context.db;
-  const before = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
-  const page = await scanNode(context, before.node, before.cursor);
+  const previous = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
+  const page = await scanNode(context, previous.node, previous.cursor);
   // Every lock is on a majority of nodes, so a minority can be skipped.
-  const silent = before.silent + (page ? 0 : 1);
+  const silent = previous.silent + (page ? 0 : 1);
   if (silent > lockStores.length / 2)
     throw new Problem("unavailable", "Most quorum nodes are not responding.");
   const [cursor = "0", ...keys] = page ?? [];
-  const pass = { startedAt: before.startedAt, steps: before.steps + 1 };
-  const node = cursor === "0" ? before.node + 1 : before.node;
+  const pass = { startedAt: previous.startedAt, steps: previous.steps + 1 };
+  const node = cursor === "0" ? previous.node + 1 : previous.node;
   const progress: Progress =
     node >= lockStores.length ? { last: pass } : { last, current: { ...pass, node, cursor, silent } };
   return { keys, progress };

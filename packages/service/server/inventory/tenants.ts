@@ -5,7 +5,7 @@ import type { Scan } from "./scan.ts";
 /** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
 export const MAX_TENANTS = 1000;
 /** Minimum time that an inactive tenant stays listed. The scan rediscovers it as long as it has locks or jobs. */
-const MIN_KNOWN_MS = 7 * 86_400_000;
+const MIN_RETENTION_MS = 7 * 86_400_000;
 
 export interface Tenants {
   /** Each tenant's last activity time, or 0. Most recent first. */
@@ -15,11 +15,14 @@ export interface Tenants {
 }
 
 export async function readTenants({ service, db }: TenantContext, { exact }: Scan): Promise<Tenants> {
-  const since = Date.now() - Math.max(MIN_KNOWN_MS, service.options.history.keepMs);
+  const since = Date.now() - Math.max(MIN_RETENTION_MS, service.options.history.keepMs);
   const range = { byScore: true, rev: true, withScores: true, offset: 0, count: MAX_TENANTS + 1 } as const;
-  const flat = await awaitReply(db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", since, range));
+  const namesAndScores = await awaitReply(
+    db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", since, range),
+  );
   const activeAt = new Map<string, number>();
-  for (let i = 0; i < flat.length; i += 2) activeAt.set(String(flat[i]), Number(flat[i + 1]));
+  for (let i = 0; i < namesAndScores.length; i += 2)
+    activeAt.set(String(namesAndScores[i]), Number(namesAndScores[i + 1]));
   for (const tenant of exact?.keys() ?? [])
     if (tenant !== undefined && !activeAt.has(tenant)) activeAt.set(tenant, 0);
   return { activeAt: new Map([...activeAt].slice(0, MAX_TENANTS)), complete: activeAt.size <= MAX_TENANTS };

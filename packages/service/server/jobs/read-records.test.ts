@@ -6,7 +6,7 @@ import { explainKey } from "@holdfast/sdk/internal";
 import { createOnce } from "@holdfast/sdk/once";
 import { expect, test } from "vitest";
 import type { CreatedKey, Scope } from "../../protocol/index.ts";
-import { complete, lockApp, testService } from "../test-service.ts";
+import { lockApp, sendAndWait, testService } from "../test-service.ts";
 
 const service = testService();
 const PRIVATE = "elm-street";
@@ -66,7 +66,7 @@ test("locks:read cannot read a stored response through a superseded copy, a forg
   expect(JSON.stringify(await once.peek(copy))).toContain(PRIVATE);
   expect(await read(copy)).not.toContain(PRIVATE);
   for (const path of ["locks", `locks/once:${key}`, "jobs", `jobs/${key}`, "history", "stuck", "overview"])
-    expect(await complete(app, "GET", `/v1/${path}`, { token })).toMatchObject({
+    expect(await sendAndWait(app, "GET", `/v1/${path}`, { token })).toMatchObject({
       status: 200,
       text: expect.not.stringContaining(PRIVATE),
     });

@@ -1,10 +1,10 @@
 import type { CronCommands } from "@holdfast/sdk/cron";
-import { mayBeRequestKey, outlineOf } from "@holdfast/sdk/internal";
-import { mayReadResponses } from "../accounts/permissions.ts";
+import { mayBeRequestKey, summarizeResponse } from "@holdfast/sdk/internal";
+import { canReadResponses } from "../accounts/permissions.ts";
 import { timeLimits } from "../instance/limits.ts";
 import type { Principal } from "../options/options.ts";
 
-type Look = CronCommands["look"];
+type ReadRecords = CronCommands["look"];
 
 /**
  * Reads the records for one job or `once` key.
@@ -15,22 +15,22 @@ type Look = CronCommands["look"];
  * A request for details without results also gets the outline. The dashboard uses it to show what a retry would
  * receive, without loading the response.
  */
-export async function lookAs(
+export async function readRecordsAs(
   principal: Principal,
   commands: CronCommands,
-  ask: Parameters<Look>[0],
-): ReturnType<Look> {
-  const key = ask.tasks.flatMap((task) => ("once" in task ? task.once : [])).find(mayBeRequestKey);
-  const getsOutline = ask.results ? !mayReadResponses(principal) : ask.details;
-  if (key === undefined || !getsOutline) return commands.look(ask, timeLimits());
+  request: Parameters<ReadRecords>[0],
+): ReturnType<ReadRecords> {
+  const key = request.tasks.flatMap((task) => ("once" in task ? task.once : [])).find(mayBeRequestKey);
+  const getsOutline = request.results ? !canReadResponses(principal) : request.details;
+  if (key === undefined || !getsOutline) return commands.look(request, timeLimits());
 
-  const found = await commands.look({ ...ask, results: true }, timeLimits());
+  const reply = await commands.look({ ...request, results: true }, timeLimits());
   // Replace the result regardless of the record's state, because the record may still hold an earlier attempt's result.
-  const records = found.records.map((record) => {
+  const records = reply.records.map((record) => {
     if (!record) return record;
-    const outline = outlineOf(key, record.result);
+    const outline = summarizeResponse(key, record.result);
     if (outline) return { ...record, result: JSON.stringify(outline) };
-    return ask.results ? record : { ...record, result: null };
+    return request.results ? record : { ...record, result: null };
   });
-  return { ...found, records };
+  return { ...reply, records };
 }

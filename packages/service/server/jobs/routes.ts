@@ -3,15 +3,15 @@ import { type CronCommands, jobStatus, missedTimes, storeCommands, taskLock } fr
 import { type ForgetAsk, forgetKey } from "@holdfast/sdk/internal";
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
 import { audit } from "../accounts/audit.ts";
-import { checkName, mayName } from "../accounts/permissions.ts";
+import { canAccessName, checkName } from "../accounts/permissions.ts";
 import type { Handlers, ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
-import { findLocksOfRuns } from "../instance/run-locks.ts";
+import { createRunLockInspector } from "../instance/run-locks.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { noteInUse } from "../locks/record-usage.ts";
+import { recordLocksInUse } from "../locks/record-usage.ts";
 import { unprocessable } from "../problem.ts";
-import { lookAs } from "./read-records.ts";
+import { readRecordsAs } from "./read-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
@@ -25,7 +25,7 @@ export const jobHandlers = {
   finishTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
     // Mark the tenant as active, because metrics and alerts only cover known tenants.
-    if ("job" in body.task && c.var.principal.tenant !== undefined) noteInUse(c, []);
+    if ("job" in body.task && c.var.principal.tenant !== undefined) recordLocksInUse(c, []);
     return c.json(
       await cronCommands(c).finish(body as Parameters<CronCommands["finish"]>[0], timeLimits()),
       200,
@@ -38,10 +38,10 @@ export const jobHandlers = {
       200,
     );
   },
-  forgetKey: async (c, { body: { reason, ...ask } }) => {
-    checkName(c, taskLock(ask));
-    const state = await forgetKey(cronCommands(c), ask as ForgetAsk, timeLimits());
-    if (state === "forgotten") audit(c, { action: "once-forgotten", target: taskLock(ask), reason });
+  forgetKey: async (c, { body: { reason, ...request } }) => {
+    checkName(c, taskLock(request));
+    const state = await forgetKey(cronCommands(c), request as ForgetAsk, timeLimits());
+    if (state === "forgotten") audit(c, { action: "once-forgotten", target: taskLock(request), reason });
     return c.json({ state }, 200);
   },
   lookAtTasks: async (c, { body: { tasks, results, details = false } }) => {
@@ -50,7 +50,7 @@ export const jobHandlers = {
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
       throw unprocessable([{ field: "tasks", detail: "must all belong to the same job." }]);
-    return c.json(await lookAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
+    return c.json(await readRecordsAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
   },
   job: async (c, { params: { job }, query: { limit } }) => {
     checkName(c, jobPrefix(job));
@@ -72,12 +72,12 @@ export const jobHandlers = {
       { prefix, cursor, limit },
       timeLimits(),
     );
-    const jobs = page.jobs.filter(({ job }) => mayName(c.get("principal"), jobPrefix(job)));
-    const answer = {
+    const jobs = page.jobs.filter(({ job }) => canAccessName(c.get("principal"), jobPrefix(job)));
+    const response = {
       jobs: jobs.map((job) => ({ ...job, ...describeStatus(job) })),
       ...(page.cursor !== "0" && { cursor: page.cursor }),
     };
-    return c.json(answer as JobPageBody, 200);
+    return c.json(response as JobPageBody, 200);
   },
   removeJob: async (c, { params: { job } }) => {
     checkName(c, jobPrefix(job));
@@ -96,14 +96,14 @@ export const jobHandlers = {
   },
   runManyAgain: async (c, { body: { runs, ...request } }) => {
     for (const task of runs) checkName(c, taskLock(task));
-    const answers = runs.map(async (task) => ({ ...task, state: await reopen(c, task, request) }));
-    return c.json({ runs: await Promise.all(answers) } satisfies RunManyAgainAnswer, 200);
+    const results = runs.map(async (task) => ({ ...task, state: await reopen(c, task, request) }));
+    return c.json({ runs: await Promise.all(results) } satisfies RunManyAgainAnswer, 200);
   },
 } satisfies Partial<Handlers>;
 
 function cronCommands(c: ServiceContext, store: Store = c.var.service.store): CronCommands {
   const { service, principal } = c.var;
-  return storeCommands(store, service.namespaceOf(principal), findLocksOfRuns(tenantContext(c)));
+  return storeCommands(store, service.namespaceOf(principal), createRunLockInspector(tenantContext(c)));
 }
 
 function describeStatus(history: Parameters<typeof jobStatus>[0]) {

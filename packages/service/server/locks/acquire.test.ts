@@ -2,19 +2,19 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { FaultRequest } from "@holdfast/dev/gateway";
 import { expect, onTestFinished, test, vi } from "vitest";
 import {
-  type Answer,
   AS_OPERATOR,
-  complete,
   expectProblem,
   newLock,
   newToken,
-  SOON,
+  sendAndWait,
+  type TestResponse,
   testApp,
+  WAIT_OPTIONS,
 } from "../test-service.ts";
 
 const service = testApp({ history: false });
 const { post } = service;
-const look = (path: string): Promise<Answer> => service.call("GET", path);
+const look = (path: string): Promise<TestResponse> => service.call("GET", path);
 
 /** A request body for a client that waits without keeping a request open. */
 const own = (more: object = {}) => ({
@@ -62,7 +62,7 @@ test("repeating an acquire with waitMs resets the lease's TTL, and the service d
   const first = (await post(`${path}/acquire`, body)).json.lease;
   await sleep(300);
   // Waits for all of the request's background work.
-  const { lease } = (await complete(service.app, "POST", `${path}/acquire`, { body })).json;
+  const { lease } = (await sendAndWait(service.app, "POST", `${path}/acquire`, { body })).json;
   expect(lease).toMatchObject({ owner: first.owner, fence: first.fence });
   expect(lease.remainingMs).toBeGreaterThan(1250);
   const { holders } = (await look(path)).json;
@@ -97,7 +97,7 @@ test("an idle wake-up stream sends a keep-alive every 15 s, and unsubscribes whe
   await reader.cancel();
   const early = await listen(`wake:${"l".repeat(22)}`, AbortSignal.abort());
   for (const count of [subscribers, early.subscribers])
-    await vi.waitFor(async () => expect(await count()).toContain(0), SOON);
+    await vi.waitFor(async () => expect(await count()).toContain(0), WAIT_OPTIONS);
 });
 
 test("inQueue and withdraw require attemptId and owner, and Idempotency-Key must match attemptId", async () => {

@@ -25,37 +25,43 @@ export interface Caller {
 }
 
 /** How long a caller record outlives its lease. Exceeds the longest gap between a waiter's requests. */
-const SPARE_MS = 600_000;
+const RETENTION_MARGIN_MS = 600_000;
 
 /** Failures don't fail the request; the attempt's next request retries. */
-export function noteCaller(c: ServiceContext, attempt: string, { body, steals }: LockRequest): Promise<void> {
+export function recordCaller(
+  c: ServiceContext,
+  attempt: string,
+  { body, steals }: LockRequest,
+): Promise<void> {
   if (c.var.principal.via === "operator") return Promise.resolve();
-  return withNote(c, attempt, (key) => write(c, key, body.waitMs + body.ttlMs + SPARE_MS, steals));
+  return updateCallerRecord(c, attempt, (key) =>
+    write(c, key, body.waitMs + body.ttlMs + RETENTION_MARGIN_MS, steals),
+  );
 }
 
 /**
  * Extends the caller record for a user's lease, or recreates the record if it's missing. Only the user who made the
  * attempt can recreate it. Otherwise, another principal that adopted the lease would be recorded as the lease's user.
  */
-export function keepCaller(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
+export function extendCallerRecord(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;
   if (principal.via !== "jwt") return Promise.resolve();
-  const px = Math.ceil(remainingMs) + SPARE_MS;
-  return withNote(c, attempt, async (key) => {
+  const px = Math.ceil(remainingMs) + RETENTION_MARGIN_MS;
+  return updateCallerRecord(c, attempt, async (key) => {
     const exists = await awaitReply(tenantContext(c).db.redis.pexpire(key, px));
     if (!exists && (await isOwnAttempt(principal, attempt))) await write(c, key, px);
   });
 }
 
 /** Waits up to one round trip for the change, then lets it finish in the background. Never rejects. */
-async function withNote(
+async function updateCallerRecord(
   c: ServiceContext,
   attempt: string,
-  change: (key: string) => Promise<void>,
+  update: (key: string) => Promise<void>,
 ): Promise<void> {
-  const changing = attemptHash(attempt).then((hash) => change(toKey(tenantContext(c), hash)));
-  inBackground(c)(changing);
-  await raceTimeout(systemClock, ROUND_TRIP_MS, changing, undefined).catch(() => {});
+  const pendingUpdate = attemptHash(attempt).then((hash) => update(toKey(tenantContext(c), hash)));
+  inBackground(c)(pendingUpdate);
+  await raceTimeout(systemClock, ROUND_TRIP_MS, pendingUpdate, undefined).catch(() => {});
 }
 
 async function write(c: ServiceContext, key: string, px: number, tookOver?: boolean): Promise<void> {
@@ -69,10 +75,10 @@ export async function readCallers(
   hashes: readonly string[],
 ): Promise<Map<string, Caller>> {
   if (hashes.length === 0) return new Map();
-  const texts = await awaitReply(context.db.redis.mget(...hashes.map((hash) => toKey(context, hash))));
+  const values = await awaitReply(context.db.redis.mget(...hashes.map((hash) => toKey(context, hash))));
   return new Map(
     hashes.flatMap((hash, i) => {
-      const caller = readStored<Caller>(texts[i]);
+      const caller = readStored<Caller>(values[i]);
       return typeof caller?.actor === "string" ? [[hash, caller as Caller] as const] : [];
     }),
   );

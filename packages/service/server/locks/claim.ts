@@ -5,36 +5,36 @@ import { token } from "../../protocol/index.ts";
 import { randomToken } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { clientOwner } from "../instance/nodes.ts";
-import { isElection } from "../inventory/lock-snapshot.ts";
+import { isElectionAttempt } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
 import { unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";
 
 /** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 
-interface Given {
+interface ClaimInput {
   readonly owner?: string | undefined;
   readonly attemptId?: string | undefined;
 }
 
-export async function newClaim(c: ServiceContext, given: Given): Promise<Claim> {
-  const { owner = randomToken() } = given;
-  const attemptId = agree(given.attemptId, idempotencyKey(c)) ?? owner;
-  return { attempt: await boundAttempt(c.get("principal"), attemptId), owner };
+export async function newClaim(c: ServiceContext, input: ClaimInput): Promise<Claim> {
+  const { owner = randomToken() } = input;
+  const attemptId = reconcileAttemptIds(input.attemptId, idempotencyKey(c)) ?? owner;
+  return { attempt: await bindAttemptId(c.get("principal"), attemptId), owner };
 }
 
 /** For clients that retry and cancel requests. These clients must send both the attempt ID and the owner token. */
-export async function completeClaim(c: ServiceContext, given: Given): Promise<Claim> {
+export async function requireFullClaim(c: ServiceContext, input: ClaimInput): Promise<Claim> {
   const missing = [
-    ...(isNamed(c, given) ? [] : ["attemptId"]),
-    ...(given.owner === undefined ? ["owner"] : []),
+    ...(hasAttemptId(c, input) ? [] : ["attemptId"]),
+    ...(input.owner === undefined ? ["owner"] : []),
   ];
   if (missing.length > 0) throw unprocessable(missing.map((field) => ({ field, detail: "is required." })));
-  return newClaim(c, given);
+  return newClaim(c, input);
 }
 
 /** The store verifies the claim. */
-export async function heldClaim(
+export async function claimForHeldLease(
   c: ServiceContext,
   { owner, attemptId }: { readonly owner: string; readonly attemptId?: string | undefined },
 ): Promise<Claim> {
@@ -42,19 +42,22 @@ export async function heldClaim(
   const attempt = attemptId ?? (service.nodes ? clientOwner(owner) : owner);
   // Accept an already bound ID as is, even if another principal acquired the lease. The ID and owner token together
   // grant access to it.
-  return { attempt: BOUND.test(attempt) ? attempt : await boundAttempt(principal, attempt), owner };
+  return {
+    attempt: BOUND_ATTEMPT_PATTERN.test(attempt) ? attempt : await bindAttemptId(principal, attempt),
+    owner,
+  };
 }
 
 /**
  * Returns the attempt ID for an operation that has no lease, such as a force release. Retries with the same ID are
  * idempotent.
  */
-export async function callName(c: ServiceContext, attemptId: string | undefined): Promise<string> {
-  return attemptId === undefined ? randomToken() : boundAttempt(c.get("principal"), attemptId);
+export async function operationAttemptId(c: ServiceContext, attemptId: string | undefined): Promise<string> {
+  return attemptId === undefined ? randomToken() : bindAttemptId(c.get("principal"), attemptId);
 }
 
 /** Whether the client can retry and get the same lease. */
-export function isNamed(c: ServiceContext, { attemptId }: Given): boolean {
+export function hasAttemptId(c: ServiceContext, { attemptId }: ClaimInput): boolean {
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
 }
 
@@ -68,7 +71,7 @@ function idempotencyKey(c: ServiceContext): string | undefined {
   return check(token, /^"(.*)"$/.exec(header)?.[1] ?? header, "Idempotency-Key");
 }
 
-function agree(inBody: string | undefined, inHeader: string | undefined): string | undefined {
+function reconcileAttemptIds(inBody: string | undefined, inHeader: string | undefined): string | undefined {
   if (inBody !== undefined && inHeader !== undefined && inBody !== inHeader)
     throw unprocessable([{ field: "attemptId", detail: "does not match the Idempotency-Key header." }]);
   return inBody ?? inHeader;
@@ -80,34 +83,37 @@ function agree(inBody: string | undefined, inHeader: string | undefined): string
  * principal's lease. Responses contain the bound ID, `hf.<principal>.<attempt>`, which isn't secret. Only the
  * operator's IDs are stored unchanged.
  */
-const BOUND = /^hf\.[\w-]{16}\.[\w-]{22}$/;
+const BOUND_ATTEMPT_PATTERN = /^hf\.[\w-]{16}\.[\w-]{22}$/;
 
 /** Binds an attempt ID to the principal, for requests that need no owner token (acquire, withdraw, count down). */
-async function boundAttempt(principal: Principal, attemptId: string): Promise<string> {
+async function bindAttemptId(principal: Principal, attemptId: string): Promise<string> {
   if (principal.via === "operator") return attemptId;
-  const start = await startOfAttempts(principal);
-  if (!BOUND.test(attemptId))
+  const prefix = await attemptPrefix(principal);
+  if (!BOUND_ATTEMPT_PATTERN.test(attemptId))
     return (
-      start + (isElection(attemptId) ? `election-${await short(attemptId, 13)}` : await short(attemptId, 22))
+      prefix +
+      (isElectionAttempt(attemptId)
+        ? `election-${await shortHash(attemptId, 13)}`
+        : await shortHash(attemptId, 22))
     );
-  if (attemptId.startsWith(start)) return attemptId;
+  if (attemptId.startsWith(prefix)) return attemptId;
   throw unprocessable([{ field: "attemptId", detail: "belongs to a different API key or user." }]);
 }
 
 /** Whether a user or API key made the attempt, rather than the operator or an SDK. */
-export function isBound(attempt: string): boolean {
-  return BOUND.test(attempt);
+export function isBoundAttempt(attempt: string): boolean {
+  return BOUND_ATTEMPT_PATTERN.test(attempt);
 }
 
 export async function isOwnAttempt(principal: Principal, attempt: string): Promise<boolean> {
-  return attempt.startsWith(await startOfAttempts(principal));
+  return attempt.startsWith(await attemptPrefix(principal));
 }
 
-async function startOfAttempts({ via, tenant, id }: Principal): Promise<string> {
+async function attemptPrefix({ via, tenant, id }: Principal): Promise<string> {
   // JSON delimits the parts unambiguously.
-  return `hf.${await short(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
+  return `hf.${await shortHash(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
 }
 
-async function short(text: string, length: number): Promise<string> {
+async function shortHash(text: string, length: number): Promise<string> {
   return base64url.encode(await hash("SHA-256", text)).slice(0, length);
 }

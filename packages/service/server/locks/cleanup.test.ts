@@ -1,6 +1,6 @@
 import type { FaultRequest } from "@holdfast/dev/gateway";
 import { afterEach, describe, expect, test } from "vitest";
-import { complete, expectProblem, newLock, newToken, testApp } from "../test-service.ts";
+import { expectProblem, newLock, newToken, sendAndWait, testApp } from "../test-service.ts";
 
 // The database executes an acquire, but the reply is lost. The caller gets an error, so it would never release the
 // lease.
@@ -20,7 +20,7 @@ function loseReplies(name: string): void {
 }
 
 /** Also waits for the cleanup that follows the response. */
-const post = (path: string, body: object) => complete(service.app, "POST", path, { body });
+const post = (path: string, body: object) => sendAndWait(service.app, "POST", path, { body });
 const inspect = async (path: string) => (await service.call("GET", path)).json;
 const ttlMs = 600_000;
 

@@ -16,9 +16,9 @@ import {
   timeLimits,
 } from "../instance/limits.ts";
 import { withOwnerLimit } from "../instance/nodes.ts";
-import { countNotice } from "../instance/quorum-counters.ts";
+import { countQuorumEvent } from "../instance/quorum-counters.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { getOutage } from "./outage.ts";
+import { getOutageTracker } from "./outage.ts";
 
 /** Requests share stores but not streams or timers, because edge runtimes don't let requests share I/O. */
 function getLockStore(c: ServiceContext): Store {
@@ -28,16 +28,16 @@ function getLockStore(c: ServiceContext): Store {
 export function connect(c: ServiceContext): StoreConnection {
   const { service, principal } = c.var;
   const connection = storeConnection(getLockStore(c), service.namespaceOf(principal), {
-    onEvent: (event) => countNotice(service, event),
+    onEvent: (event) => countQuorumEvent(service, event),
   });
   const commands = service.nodes ? withOwnerLimit(connection.commands) : connection.commands;
-  const outage = getOutage(service);
+  const outage = getOutageTracker(service);
   return {
     ...connection,
     commands: {
       ...commands,
-      takeBack: (targets, claim, terms, run) =>
-        outage.spare(run, (run) => commands.takeBack(targets, claim, terms, run)),
+      takeBack: (targets, claim, terms, runOptions) =>
+        outage.throttle(runOptions, (runOptions) => commands.takeBack(targets, claim, terms, runOptions)),
     },
   };
 }
@@ -65,35 +65,42 @@ export interface WaitingLocks {
  */
 export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
   const { commands, subscribe } = connect(c);
-  let ahead: number | undefined;
+  let clockOffsetMs: number | undefined;
   async function send<T extends object>(
-    run: RunOptions,
-    command: (run: RunOptions) => Promise<T>,
+    runOptions: RunOptions,
+    command: (runOptions: RunOptions) => Promise<T>,
   ): Promise<T> {
     // Count this command against the request budget, so background work such as alert checks only uses what's left.
     tenantContext(c).db.reserve(1);
     const sentAt = performance.now();
-    const reply = await command(withUsualLimit(run));
-    if ("serverNow" in reply) ahead = Number(reply.serverNow) - sentAt;
+    const reply = await command(withMinimumTimeouts(runOptions));
+    if ("serverNow" in reply) clockOffsetMs = Number(reply.serverNow) - sentAt;
     return reply;
   }
-  const patient: LockCommands = {
+  const waitCommands: LockCommands = {
     ...commands,
-    acquire: (target, claim, terms, mode, maxWaiters, run) =>
-      send(run, (run) => commands.acquire(target, claim, terms, mode, maxWaiters, run)),
-    acquireAll: (names, claim, terms, run) =>
-      send(run, (run) => commands.acquireAll(names, claim, terms, run)),
+    acquire: (target, claim, terms, mode, maxWaiters, runOptions) =>
+      send(runOptions, (runOptions) => commands.acquire(target, claim, terms, mode, maxWaiters, runOptions)),
+    acquireAll: (names, claim, terms, runOptions) =>
+      send(runOptions, (runOptions) => commands.acquireAll(names, claim, terms, runOptions)),
   };
   return {
-    locks: createLocksOver({ commands: patient, subscribe, owner }, { waitUntil: inBackground(c), onEvent }),
-    storeTime: () => (ahead === undefined ? undefined : Math.ceil(performance.now() + ahead)),
+    locks: createLocksOver(
+      { commands: waitCommands, subscribe, owner },
+      { waitUntil: inBackground(c), onEvent },
+    ),
+    storeTime: () => (clockOffsetMs === undefined ? undefined : Math.ceil(performance.now() + clockOffsetMs)),
   };
 }
 
 /** Raises timeouts to the usual minimums. The SDK would otherwise cap a request at the remaining wait time. */
-function withUsualLimit({ budgetMs = MAX_REQUEST_MS, attemptMs = budgetMs, ...run }: RunOptions): RunOptions {
+function withMinimumTimeouts({
+  budgetMs = MAX_REQUEST_MS,
+  attemptMs = budgetMs,
+  ...runOptions
+}: RunOptions): RunOptions {
   return {
-    ...run,
+    ...runOptions,
     budgetMs: Math.max(budgetMs, MIN_REQUEST_MS),
     attemptMs: Math.max(attemptMs, ROUND_TRIP_MS),
   };

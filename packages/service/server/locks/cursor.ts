@@ -8,33 +8,35 @@ import { type Problem, unprocessable } from "../problem.ts";
  * an offset.
  */
 
-const AFTER = "after-";
+const NAME_CURSOR_PREFIX = "after-";
 
 export function cursorAfter(name: string): string {
-  return AFTER + base64url.encode(encodeName(name));
+  return NAME_CURSOR_PREFIX + base64url.encode(encodeName(name));
 }
 
-export function isAfterName(cursor: string): boolean {
-  return cursor.startsWith(AFTER);
+export function isNameCursor(cursor: string): boolean {
+  return cursor.startsWith(NAME_CURSOR_PREFIX);
 }
 
-export function findStart(sorted: readonly { readonly name: string }[], cursor: string): number {
+export function findStartIndex(sorted: readonly { readonly name: string }[], cursor: string): number {
   if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
-  const last = readName(cursor);
-  return sorted.findLastIndex(({ name }) => name <= last) + 1;
+  const lastName = readName(cursor);
+  return sorted.findLastIndex(({ name }) => name <= lastName) + 1;
 }
 
 function readName(cursor: string): string {
-  if (!isAfterName(cursor)) throw wrongCursor();
+  if (!isNameCursor(cursor)) throw invalidCursorProblem();
   try {
     return decodeName(
-      new TextDecoder("utf-8", { ignoreBOM: true }).decode(base64url.decode(cursor.slice(AFTER.length))),
+      new TextDecoder("utf-8", { ignoreBOM: true }).decode(
+        base64url.decode(cursor.slice(NAME_CURSOR_PREFIX.length)),
+      ),
     );
   } catch {
-    throw wrongCursor();
+    throw invalidCursorProblem();
   }
 }
 
-export function wrongCursor(): Problem {
+export function invalidCursorProblem(): Problem {
   return unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
 }

@@ -3,14 +3,14 @@ import type { LeaseBody } from "../../protocol/index.ts";
 import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
-import { pause } from "../timing.ts";
+import { sleepUnlessAborted } from "../timing.ts";
 
 /** nginx's status for a disconnected client. It only appears in logs. */
-const CLIENT_GONE = 499;
+const CLIENT_CLOSED_REQUEST = 499;
 /** Requests younger than this skip the delayed disconnect check. */
-const YOUNG_MS = 1000;
+const DISCONNECT_CHECK_AFTER_MS = 1000;
 /** How long a runtime needs to detect a disconnect. Local workerd takes about 10 ms. */
-const NOTICED_MS = 40;
+const DISCONNECT_DETECTION_MS = 40;
 
 /**
  * Sends a lease to a client that can't recover it by retrying, and releases the lease if the client has disconnected.
@@ -18,28 +18,28 @@ const NOTICED_MS = 40;
  * Some runtimes only detect a disconnect while sending. So after a long wait, this sends all but the last byte, pauses
  * briefly, and checks again. The client can't use the response without that byte.
  */
-export function deliver(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
+export function deliverLease(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
   const { signal } = c.req.raw;
   if (signal.aborted) {
     inBackground(c)(release());
-    return clientGone();
+    return clientClosedResponse();
   }
-  const answer = { lease };
-  if (performance.now() - c.get("arrivedAt") < YOUNG_MS) return c.json(answer, 200);
-  const bytes = new TextEncoder().encode(JSON.stringify(answer));
-  return c.body(lastByteLater(bytes, signal, inBackground(c), release), 200, {
+  const body = { lease };
+  if (performance.now() - c.get("arrivedAt") < DISCONNECT_CHECK_AFTER_MS) return c.json(body, 200);
+  const bytes = new TextEncoder().encode(JSON.stringify(body));
+  return c.body(delayLastByte(bytes, signal, inBackground(c), release), 200, {
     "content-type": "application/json",
   });
 }
 
-export function clientGone(): Response {
-  return new Response(null, { status: CLIENT_GONE });
+export function clientClosedResponse(): Response {
+  return new Response(null, { status: CLIENT_CLOSED_REQUEST });
 }
 
-function lastByteLater(
+function delayLastByte(
   bytes: Uint8Array,
   signal: AbortSignal,
-  leave: (work: Promise<unknown>) => void,
+  waitUntil: (promise: Promise<unknown>) => void,
   release: () => Promise<unknown>,
 ): ReadableStream<Uint8Array> {
   const disconnected = new AbortController();
@@ -47,7 +47,7 @@ function lastByteLater(
     start(controller) {
       controller.enqueue(bytes.subarray(0, -1));
       const finish = async () => {
-        await pause(NOTICED_MS, AbortSignal.any([signal, disconnected.signal]));
+        await sleepUnlessAborted(DISCONNECT_DETECTION_MS, AbortSignal.any([signal, disconnected.signal]));
         if (signal.aborted || disconnected.signal.aborted) {
           await release();
           return;
@@ -55,23 +55,23 @@ function lastByteLater(
         controller.enqueue(bytes.subarray(-1));
         controller.close();
       };
-      leave(finish());
+      waitUntil(finish());
     },
     cancel: () => disconnected.abort(),
   });
 }
 
-export function stopping(): Problem {
+export function stoppingProblem(): Problem {
   const detail = "This instance is shutting down. Retry the request to reach another instance.";
   return new Problem("stopping", detail);
 }
 
-export async function unlessStopping<T>(c: ServiceContext, work: Promise<T>): Promise<T> {
+export async function unlessStopping<T>(c: ServiceContext, promise: Promise<T>): Promise<T> {
   const { stopping: signal } = c.get("options");
-  if (signal?.aborted) throw stopping();
-  let forget = () => {};
+  if (signal?.aborted) throw stoppingProblem();
+  let removeListener = () => {};
   const stopped = new Promise<never>((_, reject) => {
-    forget = onAbort(signal, () => reject(stopping()));
+    removeListener = onAbort(signal, () => reject(stoppingProblem()));
   });
-  return Promise.race([work, stopped]).finally(forget);
+  return Promise.race([promise, stopped]).finally(removeListener);
 }

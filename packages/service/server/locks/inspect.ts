@@ -22,8 +22,11 @@ export async function toInspectionBodies(
   locks: readonly Inspection[],
 ): Promise<InspectionBody[]> {
   const asOf = Date.now();
-  const held = locks.filter((lock) => lock.held).map(({ name }) => name);
-  const [findActor, callers] = await Promise.all([readActors(context, held), findCallers(context, locks)]);
+  const heldNames = locks.filter((lock) => lock.held).map(({ name }) => name);
+  const [findActor, callers] = await Promise.all([
+    readActors(context, heldNames),
+    findCallers(context, locks),
+  ]);
   const issuers = listIssuers(context);
   const hasSeveralIssuers = issuers.length > 1 || undefined;
   return locks.map((lock) => {
@@ -42,25 +45,28 @@ export async function toInspectionBodies(
 
 function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
   return service.options.jwt.filter((issuer) =>
-    (issuer.tenants ?? [issuer.tenant]).some((one) => one === tenant),
+    (issuer.tenants ?? [issuer.tenant]).some((issuerTenant) => issuerTenant === tenant),
   );
 }
 
 /** Without JWT issuers, this skips the holders, because the history already identifies them. */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
   const hasUsers = context.service.options.jwt.length > 0;
-  const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);
-  const reading = readCallers(
+  const holdersAndWaiters = locks.flatMap(({ holders, waiters }) => [
+    ...(hasUsers ? holders : []),
+    ...waiters,
+  ]);
+  const pendingCallers = readCallers(
     context,
-    people.map(({ hash }) => hash),
+    holdersAndWaiters.map(({ hash }) => hash),
   );
   // On a quorum, ignore a failed read, so locks can still be inspected while the service's own database is down.
-  return context.service.nodes ? reading.catch(() => new Map()) : reading;
+  return context.service.nodes ? pendingCallers.catch(() => new Map()) : pendingCallers;
 }
 
 export async function nodes(c: ServiceContext): Promise<Response> {
   const { service, principal } = c.var;
   const health = await service.nodes?.storeFor(inBackground(c)).health(service.namespaceOf(principal));
-  const answers = (health ?? []).map((node) => ({ ...node, latencyMs: Math.round(node.latencyMs) }));
-  return c.json({ nodes: answers } satisfies NodesBody, 200);
+  const nodeStatuses = (health ?? []).map((node) => ({ ...node, latencyMs: Math.round(node.latencyMs) }));
+  return c.json({ nodes: nodeStatuses } satisfies NodesBody, 200);
 }

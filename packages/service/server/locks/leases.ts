@@ -4,48 +4,49 @@ import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
 import { attemptHash } from "../digest.ts";
-import { type Recorded, record } from "../history/record.ts";
+import { type EventInput, record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
-import { keepCaller } from "./callers.ts";
-import { callName, heldClaim } from "./claim.ts";
+import { extendCallerRecord } from "./callers.ts";
+import { claimForHeldLease, operationAttemptId } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
-import { noteRenewals } from "./record-renewals.ts";
+import { recordRenewals } from "./record-renewals.ts";
 import { leaseBody } from "./responses.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;
   checkTtl(c, ttlMs);
   const { commands } = connect(c);
-  const claim = await heldClaim(c, body);
+  const claim = await claimForHeldLease(c, body);
   const [remainingMs = 0] = await commands.extend([{ ...claim, name, ttlMs }], timeLimits(ttlMs));
-  const held = remainingMs > 0 ? await known(c, name, claim, body.fence, body.mode) : undefined;
-  if (!held) {
+  const details =
+    remainingMs > 0 ? await resolveLeaseDetails(c, name, claim, body.fence, body.mode) : undefined;
+  if (!details) {
     record(c, { type: "lost", name, attempt: claim.attempt, fence: body.fence });
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
-  await noteRenewals(c, [{ name, attempt: claim.attempt, remainingMs }]);
-  void keepCaller(c, claim.attempt, remainingMs);
+  await recordRenewals(c, [{ name, attempt: claim.attempt, remainingMs }]);
+  void extendCallerRecord(c, claim.attempt, remainingMs);
   const lease = leaseBody({
-    rows: [{ name, fence: held.fence }],
+    rows: [{ name, fence: details.fence }],
     claim,
-    mode: held.mode,
+    mode: details.mode,
     ttlMs,
     remainingMs,
   });
   if (waitedMs !== undefined)
     record(c, {
-      ...grantedByWakeUp(name, claim, held.fence, waitedMs),
-      mode: held.mode,
+      ...wakeUpGrantEvent(name, claim, details.fence, waitedMs),
+      mode: details.mode,
       expiresAt: lease.expiresAt,
     });
   return c.json({ lease }, 200);
 };
 
 /** Looks up lease details that the caller omitted. Guessing could return the wrong fencing token. */
-async function known(
+async function resolveLeaseDetails(
   c: ServiceContext,
   name: string,
   claim: Claim,
@@ -75,7 +76,7 @@ async function releaseLeases(
   // Check for expiration here, before releasing. To the store, an expired lease looks the same as one that an earlier
   // try of this call already released.
   const wasExpired = hasExpired();
-  const claim = await heldClaim(c, body);
+  const claim = await claimForHeldLease(c, body);
   const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
   const released = await connect(c).commands.release(rows, claim, timeLimits());
   const outcome = wasExpired || (!released && hasExpired()) ? "expired" : released ? "released" : "lost";
@@ -83,7 +84,7 @@ async function releaseLeases(
     c,
     leases.flatMap(({ name, fence }) => [
       ...(waitedMs !== undefined && fence !== undefined
-        ? [grantedByWakeUp(name, claim, fence, waitedMs)]
+        ? [wakeUpGrantEvent(name, claim, fence, waitedMs)]
         : []),
       { type: outcome, name, fence, attempt: claim.attempt } as const,
     ]),
@@ -92,24 +93,24 @@ async function releaseLeases(
 }
 
 /** The service only learns of a grant made through a wake-up when the holder later uses the lease. */
-function grantedByWakeUp(name: string, { attempt }: Claim, fence: number, waitedMs: number): Recorded {
+function wakeUpGrantEvent(name: string, { attempt }: Claim, fence: number, waitedMs: number): EventInput {
   return { type: "acquired", name, attempt, fence, waitedMs };
 }
 
 export const convert: Handler<"convert"> = async (c, { params: { name }, body }) => {
   const { fence, mode } = body;
-  const claim = await heldClaim(c, body);
+  const claim = await claimForHeldLease(c, body);
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
   const reply = await connect(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
   const event = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
-  const isCheck = fence === MODE_CHECK_FENCE;
+  const isModeCheck = fence === MODE_CHECK_FENCE;
   if (reply.status === "converted") {
-    if (!isCheck) record(c, { ...event, type: "converted", fence: reply.fence });
+    if (!isModeCheck) record(c, { ...event, type: "converted", fence: reply.fence });
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);
   }
   if (reply.status === "refused")
     throw new Problem("other-readers", `${JSON.stringify(name)} has other readers or an active lock delay.`);
-  if (!isCheck) record(c, { ...event, type: "lost", fence });
+  if (!isModeCheck) record(c, { ...event, type: "lost", fence });
   throw new LockLostError(name, fence, "taken");
 };
 
@@ -120,23 +121,27 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
   }
   await checkMinFence(c, leases);
   const rows = await Promise.all(
-    leases.map(async ({ name, ttlMs, minFence, ...held }) => ({
-      ...(await heldClaim(c, held)),
+    leases.map(async ({ name, ttlMs, minFence, ...claimFields }) => ({
+      ...(await claimForHeldLease(c, claimFields)),
       name,
       ttlMs,
       minFence,
     })),
   );
-  const soonest = Math.min(...leases.map(({ ttlMs }) => ttlMs));
-  const remainingMs = await connect(c).commands.extend(rows, timeLimits(soonest));
-  await noteRenewals(
+  const shortestTtlMs = Math.min(...leases.map(({ ttlMs }) => ttlMs));
+  const remainingMs = await connect(c).commands.extend(rows, timeLimits(shortestTtlMs));
+  await recordRenewals(
     c,
     rows.map(({ name, attempt }, i) => ({ name, attempt, remainingMs: remainingMs[i] ?? 0 })),
   );
-  const longest = new Map<string, number>();
+  const maxRemainingByAttempt = new Map<string, number>();
   for (const [i, { attempt }] of rows.entries())
-    longest.set(attempt, Math.max(longest.get(attempt) ?? 0, remainingMs[i] ?? 0));
-  for (const [attempt, leftMs] of longest) if (leftMs > 0) void keepCaller(c, attempt, leftMs);
+    maxRemainingByAttempt.set(
+      attempt,
+      Math.max(maxRemainingByAttempt.get(attempt) ?? 0, remainingMs[i] ?? 0),
+    );
+  for (const [attempt, leftMs] of maxRemainingByAttempt)
+    if (leftMs > 0) void extendCallerRecord(c, attempt, leftMs);
   const now = Date.now();
   record(
     c,
@@ -163,8 +168,8 @@ async function checkMinFence(
   c: ServiceContext,
   leases: readonly { readonly name: string; readonly minFence?: number | undefined }[],
 ): Promise<void> {
-  const highest = Math.max(...leases.map(({ minFence = 0 }) => minFence));
-  if (highest <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
+  const highestMinFence = Math.max(...leases.map(({ minFence = 0 }) => minFence));
+  if (highestMinFence <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
   // Allow a token that a holder already has. Fencing tokens can be future-dated if the database's clock is ahead or was
   // set back.
   const { commands } = storeConnection(
@@ -173,7 +178,7 @@ async function checkMinFence(
     {},
   );
   const locks = await Promise.all(leases.map(({ name }) => commands.inspect(name, 1, timeLimits())));
-  if (locks.some(({ holders }) => holders.some(({ fence }) => fence >= highest))) return;
+  if (locks.some(({ holders }) => holders.some(({ fence }) => fence >= highestMinFence))) return;
   throw new Problem(
     "forbidden",
     "minFence is more than a minute ahead of this service's clock. Use the fencing token of a lease in the request.",
@@ -185,7 +190,7 @@ export const countDown: Handler<"countDown"> = async (
   { params: { name }, body: { count, n, keepMs, attemptId } },
 ) => {
   // Without an attempt ID, the store only reads the latch.
-  const attempt = n === 0 ? "" : await callName(c, attemptId);
+  const attempt = n === 0 ? "" : await operationAttemptId(c, attemptId);
   const remaining = await connect(c).commands.latch(name, { count, keepMs, attempt, n }, timeLimits());
   return c.json({ remaining } satisfies CountDownAnswer, 200);
 };

@@ -2,33 +2,41 @@ import type { LockRow } from "../../protocol/index.ts";
 import { attemptHash } from "../digest.ts";
 import { readActors } from "../history/held-leases.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
+import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 
-const byName = (a: SeenLock, b: SeenLock) => (a.name < b.name ? -1 : Number(a.name > b.name));
-const since = ({ holder }: SeenLock) => holder?.since ?? Number.POSITIVE_INFINITY;
-const ends = ({ holder }: SeenLock) => holder?.expiresAt ?? Number.POSITIVE_INFINITY;
+const byName = (a: LockSnapshot, b: LockSnapshot) => (a.name < b.name ? -1 : Number(a.name > b.name));
+const heldSince = ({ holder }: LockSnapshot) => holder?.since ?? Number.POSITIVE_INFINITY;
+const expiryOf = ({ holder }: LockSnapshot) => holder?.expiresAt ?? Number.POSITIVE_INFINITY;
 /** Compares two times, which can both be infinite. */
-const soonest = (a: number, b: number) => (a === b ? 0 : a - b);
+const compareTimes = (a: number, b: number) => (a === b ? 0 : a - b);
 
-export const ORDERS: Readonly<
-  Record<"name" | "waiting" | "held" | "ends", (a: SeenLock, b: SeenLock) => number>
+export const LOCK_COMPARATORS: Readonly<
+  Record<"name" | "waiting" | "held" | "ends", (a: LockSnapshot, b: LockSnapshot) => number>
 > = {
   name: byName,
   waiting: (a, b) =>
-    liveWaiters(b) - liveWaiters(a) || soonest(a.waitingSince ?? 0, b.waitingSince ?? 0) || byName(a, b),
-  held: (a, b) => soonest(since(a), since(b)) || byName(a, b),
-  ends: (a, b) => soonest(ends(a), ends(b)) || byName(a, b),
+    countLiveWaiters(b) - countLiveWaiters(a) ||
+    compareTimes(a.waitingSince ?? 0, b.waitingSince ?? 0) ||
+    byName(a, b),
+  held: (a, b) => compareTimes(heldSince(a), heldSince(b)) || byName(a, b),
+  ends: (a, b) => compareTimes(expiryOf(a), expiryOf(b)) || byName(a, b),
 };
 
-export async function toRows(context: TenantContext, locks: readonly SeenLock[]): Promise<LockRow[]> {
-  const held = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
-  const findActor = await readActors(context, held);
+export async function toRows(context: TenantContext, locks: readonly LockSnapshot[]): Promise<LockRow[]> {
+  const heldNames = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
+  const findActor = await readActors(context, heldNames);
   return Promise.all(
     locks.map(async ({ holder, joinedAt: _joinedAt, ...row }) => {
       if (holder === undefined) return row;
-      const { attempt = "", hash = await attemptHash(attempt), fence: _, renewedAt, ...shown } = holder;
+      const {
+        attempt = "",
+        hash = await attemptHash(attempt),
+        fence: _,
+        renewedAt,
+        ...holderFields
+      } = holder;
       const actor = findActor(row.name, hash);
-      return { ...row, holder: { ...shown, hash, actor, renewedAt: renewedAt ?? shown.since } };
+      return { ...row, holder: { ...holderFields, hash, actor, renewedAt: renewedAt ?? holderFields.since } };
     }),
   );
 }

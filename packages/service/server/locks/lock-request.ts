@@ -24,17 +24,17 @@ export interface LockRequest {
   readonly inQueue?: AcquireBody["inQueue"];
   readonly steals?: boolean;
   readonly maxWaiters?: number | undefined;
-  tryOnce(commands: LockCommands, claim: Claim, run: RunOptions): Promise<OnceReply>;
+  tryOnce(commands: LockCommands, claim: Claim, runOptions: RunOptions): Promise<TryAcquireReply>;
   wait(locks: Locks, options: AcquireOptions): Promise<Lease>;
 }
 
 /** `blocked` is the zero-based index of the unavailable lock. */
-type OnceReply =
+type TryAcquireReply =
   | Extract<AcquireAllReply, { status: "granted" | "apart" | "ended" }>
-  | (NotFree & { readonly blocked: number });
-export type NotFree = Extract<AcquireReply, { status: "held" | "full" | "queued" }>;
+  | (LockBusyReply & { readonly blocked: number });
+export type LockBusyReply = Extract<AcquireReply, { status: "held" | "full" | "queued" }>;
 
-export function oneLock(name: string, body: AcquireBody): LockRequest {
+export function singleLockRequest(name: string, body: AcquireBody): LockRequest {
   const target = toTarget(name, body);
   const { kind, permits = 1, weight = 1, inQueue, steal: steals, maxWaiters, fair } = body;
   return {
@@ -43,34 +43,34 @@ export function oneLock(name: string, body: AcquireBody): LockRequest {
     inQueue,
     steals,
     maxWaiters,
-    async tryOnce(commands, claim, run) {
+    async tryOnce(commands, claim, runOptions) {
       const reply = await commands.acquire(
         target,
         claim,
-        acquireFields(body),
+        toAttemptTerms(body),
         toAcquireMode(body),
         maxWaiters ?? 0,
-        run,
+        runOptions,
       );
       if (reply.status === "granted") return { ...reply, fences: [reply.fence] };
       return reply.status === "ended" ? reply : { ...reply, blocked: 0 };
     },
     wait(locks, options) {
-      const terms = { ...options, fair, ...(maxWaiters !== undefined && { maxWaiters }) };
-      if (kind === "mutex") return locks.acquire(name, terms);
-      if (kind !== "semaphore") return locks.readWrite(name)[kind].acquire(terms);
-      return locks.semaphore(name, { permits }).acquire({ ...terms, weight });
+      const acquireOptions = { ...options, fair, ...(maxWaiters !== undefined && { maxWaiters }) };
+      if (kind === "mutex") return locks.acquire(name, acquireOptions);
+      if (kind !== "semaphore") return locks.readWrite(name)[kind].acquire(acquireOptions);
+      return locks.semaphore(name, { permits }).acquire({ ...acquireOptions, weight });
     },
   };
 }
 
-export function severalLocks(body: AcquireAllBody): LockRequest {
+export function multiLockRequest(body: AcquireAllBody): LockRequest {
   const { names } = body;
   return {
     body,
     targets: names.map(mutex) as [Target, ...Target[]],
-    async tryOnce(commands, claim, run) {
-      const reply = await commands.acquireAll(names, claim, acquireFields(body), run);
+    async tryOnce(commands, claim, runOptions) {
+      const reply = await commands.acquireAll(names, claim, toAttemptTerms(body), runOptions);
       return reply.status === "held" ? { ...reply, place: 0 } : reply;
     },
     wait: (locks, options) => locks.acquireAll(names, options),
@@ -80,17 +80,17 @@ export function severalLocks(body: AcquireAllBody): LockRequest {
 function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody): Target {
   if (kind === "mutex") return mutex(name);
   if (kind === "semaphore") return { name, kind, capacity: permits, weight, mode: "shared" };
-  const whole = { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY } as const;
+  const baseTarget = { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY } as const;
   return kind === "read"
-    ? { ...whole, weight: 1, mode: "shared" }
-    : { ...whole, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
+    ? { ...baseTarget, weight: 1, mode: "shared" }
+    : { ...baseTarget, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
 }
 
 /**
  * The terms must be identical in every request for the attempt, because the store finds the attempt's queue entry by
  * comparing strings.
  */
-export function acquireFields(body: AcquireBody | AcquireAllBody): AttemptTerms {
+export function toAttemptTerms(body: AcquireBody | AcquireAllBody): AttemptTerms {
   const { ttlMs, metadata, lockDelayMs, claimMs } = body;
   const { channel, nonce = "-", forMs = 0 } = ("inQueue" in body && body.inQueue) || {};
   return {

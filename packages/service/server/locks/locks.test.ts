@@ -1,10 +1,17 @@
 import { expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
-import { type Answer, expectProblem, newLock, newToken, SOON, testApp } from "../test-service.ts";
+import {
+  expectProblem,
+  newLock,
+  newToken,
+  type TestResponse,
+  testApp,
+  WAIT_OPTIONS,
+} from "../test-service.ts";
 
 const service = testApp();
 const { post } = service;
-const look = (path: string): Promise<Answer> => service.call("GET", path);
+const look = (path: string): Promise<TestResponse> => service.call("GET", path);
 
 test.each([
   ["readers", { kind: "read" }, { kind: "write" }],
@@ -51,7 +58,7 @@ test("the owner token extends and releases a lease, and release returns released
 
   const short = await acquired({ ttlMs: 50 });
   expect(short.attemptId).toBe(short.owner);
-  await vi.waitFor(async () => expect(await acquired()).toBeDefined(), SOON);
+  await vi.waitFor(async () => expect(await acquired()).toBeDefined(), WAIT_OPTIONS);
   // With the fencing token, a retried release has the same outcome even if someone else holds the lock.
   expect(await release({ owner, attemptId, fence })).toBe("released");
   expect(await release({ owner: short.owner, expiresAt: short.expiresAt })).toBe("expired");
@@ -65,7 +72,7 @@ test("an acquire that had to wait gets the full TTL and reports waitedMs", async
   expect(first.ttlMs).toBe(30_000);
   const sentAt = performance.now();
   const waiting = post(`${path}/acquire`, { waitMs: 10_000 });
-  await vi.waitFor(async () => expect((await look(path)).json.waiting).toBe(1), SOON);
+  await vi.waitFor(async () => expect((await look(path)).json.waiting).toBe(1), WAIT_OPTIONS);
   const waitedMs = performance.now() - sentAt;
   await post(`${path}/release`, { owner: first.owner });
   const { lease } = (await waiting).json;
@@ -149,7 +156,7 @@ test("single- and multi-lock acquires return the same lease fields, and record e
         await vi.waitFor(async () => {
           const { events } = (await service.call("GET", `/v1/history?name=${each}`)).json as HistoryBody;
           expect(events).toMatchObject([{ type: "acquired", fence: fences[i] }]);
-        }, SOON);
+        }, WAIT_OPTIONS);
       const leases = taken.map((each, i) => ({ name: each, fence: fences[i] }));
       expect((await post("/v1/leases/release", { owner, leases })).json).toEqual({ outcome: "released" });
       const unknown = leases.map((one) => ({ ...one, fence: 1 }));

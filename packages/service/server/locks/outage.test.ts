@@ -1,7 +1,7 @@
 import type { Hono } from "hono";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { lockService } from "../index.ts";
-import { type Answer, OPERATOR, send, waitingFor } from "../test-service.ts";
+import { createExecutionContext, OPERATOR_KEY, send, type TestResponse } from "../test-service.ts";
 
 const STORE = "https://away.example.com";
 let isAway = true;
@@ -28,7 +28,7 @@ afterEach(() => {
 test("cleanup of failed acquires sends at most one request per second in an outage, and finishes within 5 s of recovery", async () => {
   const app: Hono = lockService({
     redis: { url: STORE, token: "token" },
-    operatorKey: OPERATOR,
+    operatorKey: OPERATOR_KEY,
     history: false,
   });
   let working = 0;
@@ -36,11 +36,11 @@ test("cleanup of failed acquires sends at most one request per second in an outa
     working++;
     void work.finally(() => working--);
   };
-  const context = { ...waitingFor([]), waitUntil };
+  const context = { ...createExecutionContext([]), waitUntil };
   const body = { waitMs: 0, ttlMs: 60_000 };
   const ask = (name: string) => send(app, "POST", `/v1/locks/${name}/acquire`, { body }, context);
 
-  const answers: Promise<Answer>[] = [];
+  const answers: Promise<TestResponse>[] = [];
   for (let second = 0; second < 20; second++) {
     for (let caller = 0; caller < 10; caller++) answers.push(ask(`${second}-${caller}`));
     await vi.advanceTimersByTimeAsync(1000);

@@ -1,7 +1,7 @@
 import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { noteUsage } from "../inventory/lock-index.ts";
+import { recordUsage } from "../inventory/lock-index.ts";
 
 /** With history disabled, a lease up to this long is recorded only if it's extended, which saves a database request. */
 const SHORT_LEASE_MS = 30_000;
@@ -10,10 +10,10 @@ const SHORT_LEASE_MS = 30_000;
  * Records an acquisition for lists and alerts. Does nothing if history is enabled, because the `acquired` event already
  * marks the lock as in use.
  */
-export function noteGrant(c: ServiceContext, names: readonly string[], ttlMs: number): void {
-  if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) noteInUse(c, names);
+export function recordGrantUsage(c: ServiceContext, names: readonly string[], ttlMs: number): void {
+  if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) recordLocksInUse(c, names);
 }
 
-export function noteInUse(c: ServiceContext, names: readonly string[], everyMs?: number): void {
-  inBackground(c)(noteUsage(tenantContext(c), names, everyMs));
+export function recordLocksInUse(c: ServiceContext, names: readonly string[], intervalMs?: number): void {
+  inBackground(c)(recordUsage(tenantContext(c), names, intervalMs));
 }

@@ -1,10 +1,10 @@
 import { HoldfastError, type LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { LeaseBody } from "../../protocol/index.ts";
-import type { Recorded } from "../history/record.ts";
-import { held } from "../instance/errors.ts";
+import type { EventInput } from "../history/record.ts";
+import { heldProblem } from "../instance/errors.ts";
 import type { Problem } from "../problem.ts";
-import type { LockRequest, NotFree } from "./lock-request.ts";
+import type { LockBusyReply, LockRequest } from "./lock-request.ts";
 
 export interface Grant {
   /** In request order. */
@@ -21,7 +21,7 @@ export interface Granted extends Grant {
   /** How long the request waited for its locks; 0 if they were free. */
   readonly contendedMs: number;
   /** Events for other leases that the grant ended. */
-  readonly before?: readonly Recorded[];
+  readonly before?: readonly EventInput[];
 }
 
 export function leaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): LeaseBody {
@@ -43,27 +43,40 @@ export function leaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): Lea
 }
 
 /** The response when the lock is held and the request doesn't wait. On a quorum, it includes when to retry. */
-export function busy(request: LockRequest, reply: NotFree & { readonly blocked: number }): Problem {
+export function lockBusyProblem(
+  request: LockRequest,
+  reply: LockBusyReply & { readonly blocked: number },
+): Problem {
   const { status, freeInMs, heldForMs, place, serverNow: storeTime, retryInMs, blocked } = reply;
   const { name } = request.targets[blocked] ?? request.targets[0];
-  const lock = JSON.stringify(name);
-  const again = request.inQueue && retryInMs !== undefined && { retryInMs };
-  const others = { ...again, storeTime, ...blockedBy(request, name) };
+  const quotedName = JSON.stringify(name);
+  const retryHint = request.inQueue && retryInMs !== undefined && { retryInMs };
+  const extraMembers = { ...retryHint, storeTime, ...blockedBy(request, name) };
   const state = { freeInMs, heldForMs, position: 0 };
   if (status === "full")
-    return held("queue-full", `${place} other callers are already waiting for ${lock}.`, state, others);
-  return held("held", `${lock} is not free; it was last granted ${heldForMs} ms ago.`, state, others);
+    return heldProblem(
+      "queue-full",
+      `${place} other callers are already waiting for ${quotedName}.`,
+      state,
+      extraMembers,
+    );
+  return heldProblem(
+    "held",
+    `${quotedName} is not free; it was last granted ${heldForMs} ms ago.`,
+    state,
+    extraMembers,
+  );
 }
 
-export function tooLong(
+export function waitTimeoutProblem(
   request: LockRequest,
   error: LockTimeoutError,
   storeTime: number | undefined,
 ): Problem {
-  const turnedAway =
+  const isQueueFull =
     request.maxWaiters !== undefined && error.position === 0 && error.waitedMs < request.body.waitMs;
-  const others = { storeTime, ...blockedBy(request, error.lock) };
-  return held(turnedAway ? "queue-full" : "held", error.message, error, others);
+  const extraMembers = { storeTime, ...blockedBy(request, error.lock) };
+  return heldProblem(isQueueFull ? "queue-full" : "held", error.message, error, extraMembers);
 }
 
 function blockedBy({ body }: LockRequest, name: string) {
@@ -72,18 +85,18 @@ function blockedBy({ body }: LockRequest, name: string) {
 
 /**
  * The error for an attempt whose lease has already ended. This normally means that the client retried with an old
- * attempt ID. If the client sent no ID (`named` is false), the service itself retried the store command, and the lease
+ * attempt ID. If the client sent no ID (`clientHasAttemptId` is false), the service itself retried the store command, and the lease
  * ended before the store's reply arrived.
  */
-export function ended(name: string, named: boolean): HoldfastError {
-  const lock = JSON.stringify(name);
-  if (!named)
+export function attemptEndedError(name: string, clientHasAttemptId: boolean): HoldfastError {
+  const quotedName = JSON.stringify(name);
+  if (!clientHasAttemptId)
     return new HoldfastError(
       "unavailable",
-      `the lease on ${lock} ended before the response arrived; retry, or use a longer ttlMs.`,
+      `the lease on ${quotedName} ended before the response arrived; retry, or use a longer ttlMs.`,
     );
   return new HoldfastError(
     "attempt-ended",
-    `this attempt's lease on ${lock} has already ended; use a new attemptId.`,
+    `this attempt's lease on ${quotedName} has already ended; use a new attemptId.`,
   );
 }

@@ -2,7 +2,7 @@ import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { lockService } from "../app/lock-service.ts";
 import type { ServiceEvent } from "../options/events.ts";
-import { expectProblem, OPERATOR, send, testService, waitingFor } from "../test-service.ts";
+import { createExecutionContext, expectProblem, OPERATOR_KEY, send, testService } from "../test-service.ts";
 
 const service = testService();
 
@@ -54,12 +54,12 @@ test("/healthz caches its store check, and returns 503 soon after the store stop
 });
 
 test("an instance that is shutting down starts no background work", async () => {
-  const webhooks = [{ url: service.gateway.url, secret: OPERATOR }];
+  const webhooks = [{ url: service.gateway.url, secret: OPERATOR_KEY }];
   const alerts = { dashboardUrl: "https://locks.example.com", webhooks, allowInside: true };
   const options = { ...service.options(), alerts };
   const asked = async (more: object) => {
     const works: Promise<unknown>[] = [];
-    await lockService({ ...options, ...more }).request("/healthz", {}, {}, waitingFor(works));
+    await lockService({ ...options, ...more }).request("/healthz", {}, {}, createExecutionContext(works));
     return works.length;
   };
   expect(await asked({ stopping: AbortSignal.abort() })).toBe(0);

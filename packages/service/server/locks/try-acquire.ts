@@ -2,31 +2,31 @@ import { systemClock } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import { createCleanUp } from "@holdfast/sdk/internal";
 import type { QueuedAnswer } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/shared-types.ts";
+import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
 import { record } from "../history/record.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
-import { noteCaller } from "./callers.ts";
-import { isNamed } from "./claim.ts";
+import { recordCaller } from "./callers.ts";
+import { hasAttemptId } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
-import { acquireFields, type LockRequest } from "./lock-request.ts";
-import { getOutage } from "./outage.ts";
+import { type LockRequest, toAttemptTerms } from "./lock-request.ts";
+import { getOutageTracker } from "./outage.ts";
 import type { Granted } from "./responses.ts";
-import { busy, ended } from "./responses.ts";
+import { attemptEndedError, lockBusyProblem } from "./responses.ts";
 
 /**
  * Tries to acquire the locks with a single store command.
  *
- * @param noted - Resolves once the caller is recorded, if recording has started.
+ * @param callerRecorded - Resolves once the caller is recorded, if recording has started.
  * @returns the grant, a response with the queue entry, or undefined if one command can't acquire all the locks.
  */
-export async function acquireAtOnce(
+export async function acquireImmediately(
   c: ServiceContext,
   request: LockRequest,
   claim: Claim,
-  noted: Promise<void> | undefined,
+  callerRecorded: Promise<void> | undefined,
 ): Promise<Granted | Response | undefined> {
   const { body, targets, inQueue, steals } = request;
   const [{ name, kind, mode }] = targets;
@@ -41,11 +41,11 @@ export async function acquireAtOnce(
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
       Math.min(ttlMs, MAX_CANCEL_MS),
       [],
-      (run) => commands.takeBack(targets, claim, acquireFields(body), run),
+      (run) => commands.takeBack(targets, claim, toAttemptTerms(body), run),
     );
-  const run = { ...timeLimits(ttlMs), onSend: () => tries++ };
-  const reply = await getOutage(c.get("service"))
-    .watch(() => request.tryOnce(commands, claim, run))
+  const runOptions = { ...timeLimits(ttlMs), onSend: () => tries++ };
+  const reply = await getOutageTracker(c.get("service"))
+    .watch(() => request.tryOnce(commands, claim, runOptions))
     .catch((error) => {
       if (tries > 0) void cancelLater();
       throw error;
@@ -54,20 +54,20 @@ export async function acquireAtOnce(
   const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
   // A failed quorum acquire can leave votes on some nodes, so cancel them. If the client knows the attempt ID, keep
   // them, because the client may retry with that ID.
-  const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
-  if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
+  const hasLeftoverVotes = reply.status === "held" && reply.unsettled === true && !hasAttemptId(c, body);
+  if (!keepsAttempt && (tries > 1 || hasLeftoverVotes)) void cancelLater();
 
   if (reply.status === "apart") return undefined;
-  if (reply.status === "ended") throw ended(name, isNamed(c, body));
+  if (reply.status === "ended") throw attemptEndedError(name, hasAttemptId(c, body));
   if (reply.status === "queued") {
-    await (noted ?? noteCaller(c, attempt, request));
-    const holderName = nameInMetadata(body.metadata);
+    await (callerRecorded ?? recordCaller(c, attempt, request));
+    const holderName = displayNameFromMetadata(body.metadata);
     if (inQueue?.waitedMs === 0) record(c, { type: "queued", name, kind, mode, attempt, holderName });
     const { place: position, freeInMs, heldForMs, serverNow: storeTime } = reply;
     const queued = { position, hash: await attemptHash(attempt), freeInMs, heldForMs, storeTime };
     return c.json({ queued } satisfies QueuedAnswer, 202);
   }
-  if (reply.status !== "granted") throw busy(request, reply);
+  if (reply.status !== "granted") throw lockBusyProblem(request, reply);
 
   return {
     rows: targets.map((target, i) => ({ name: target.name, fence: reply.fences[i] ?? 0 })),
@@ -81,9 +81,9 @@ export async function acquireAtOnce(
 
 /** The store doesn't report whose leases a steal revoked, so read the holders just beforehand. */
 async function readOtherHolders(c: ServiceContext, name: string, attempt: string) {
-  const own = await attemptHash(attempt);
+  const ownHash = await attemptHash(attempt);
   return (await readHolders(c, name))
-    .filter(({ hash }) => hash !== own)
+    .filter(({ hash }) => hash !== ownHash)
     .map(({ hash: holder, fence, mode }) => ({
       holder,
       fence,

@@ -18,7 +18,7 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
   // The client only receives this once the subscription succeeds.
   stream.send("open", "");
   const forward = (message: string) => stream.send("wake-up", message);
-  const { closed } = await subscribe(channel, forward, stream.ending).catch((error: unknown) => {
+  const { closed } = await subscribe(channel, forward, stream.stopSignal).catch((error: unknown) => {
     throw error instanceof NoStreamsError
       ? unsupported("The database does not support subscriptions.")
       : error;

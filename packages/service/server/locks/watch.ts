@@ -1,12 +1,12 @@
 import { notify } from "@holdfast/sdk/internal";
 import { getRuntimeKey } from "hono/adapter";
 import type { LockStatesBody } from "../../protocol/index.ts";
-import { mayName, needScope } from "../accounts/permissions.ts";
-import { announcedNames } from "../history/announcements.ts";
+import { canAccessName, requireScope } from "../accounts/permissions.ts";
+import { parseAnnouncement } from "../history/announcements.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { pause } from "../timing.ts";
+import { sleepUnlessAborted } from "../timing.ts";
 import { connect } from "./connection.ts";
 import { createEventStream, type EventStream } from "./event-stream.ts";
 import { readStates } from "./read-states.ts";
@@ -16,7 +16,7 @@ import { readStates } from "./read-states.ts";
  */
 export const READ_EVERY_MS = 15_000;
 /** Minimum time between reads, however often a lock changes. */
-const PACE_MS = 200;
+const MIN_READ_INTERVAL_MS = 200;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
 export const LIFETIME_MS = 600_000;
 /**
@@ -31,7 +31,7 @@ export const watchOnce: Handler<"watchOnce"> = async (c, { body: { names } }) =>
 
 /** `POST /v1/watch`. Subscribes before reading so no change is missed. */
 export const watch: Handler<"watch"> = async (c, { body }) => {
-  if (body.channel !== undefined) needScope(c, "locks:acquire");
+  if (body.channel !== undefined) requireScope(c, "locks:acquire");
   const stream = createEventStream(c);
   const watcher = new Watcher(c, allowedNames(c, body.names), stream);
   try {
@@ -47,7 +47,7 @@ export const watch: Handler<"watch"> = async (c, { body }) => {
 
 /** Drops forbidden names instead of failing the whole list. */
 function allowedNames(c: ServiceContext, names: readonly string[]): string[] {
-  return [...new Set(names)].filter((name) => mayName(c.var.principal, name));
+  return [...new Set(names)].filter((name) => canAccessName(c.var.principal, name));
 }
 
 /** Returns the channel if subscribed. Otherwise, waiters fall back to polling. */
@@ -55,7 +55,7 @@ async function forwardWakeUps(c: ServiceContext, channel: string | undefined, st
   const { subscribe } = connect(c);
   if (channel === undefined || !subscribe) return undefined;
   const forward = (message: string) => stream.send("wake-up", message);
-  const subscription = await subscribe(channel, forward, stream.ending).catch(() => undefined);
+  const subscription = await subscribe(channel, forward, stream.stopSignal).catch(() => undefined);
   void subscription?.closed.then(stream.end);
   return subscription && channel;
 }
@@ -65,10 +65,10 @@ class Watcher {
   readonly #names: readonly string[];
   readonly #stream: EventStream;
   /** The last JSON sent, by lock name. */
-  readonly #sent = new Map<string, string>();
+  readonly #lastSentByName = new Map<string, string>();
   /** Locks announced since the last read. */
-  #announced = new Set<string>();
-  #announcement = new AbortController();
+  #changedNames = new Set<string>();
+  #wakeController = new AbortController();
 
   constructor(c: ServiceContext, names: readonly string[], stream: EventStream) {
     this.#c = c;
@@ -81,36 +81,42 @@ class Watcher {
     const { service, keys } = tenantContext(this.#c);
     if (!service.options.hasHistory) return;
     const watched = new Set(this.#names);
-    const hear = (message: string) => {
-      for (const name of announcedNames(message) ?? watched) if (watched.has(name)) this.#announced.add(name);
-      if (this.#announced.size > 0) this.#announcement.abort();
+    const onMessage = (message: string) => {
+      for (const name of parseAnnouncement(message) ?? watched)
+        if (watched.has(name)) this.#changedNames.add(name);
+      if (this.#changedNames.size > 0) this.#wakeController.abort();
     };
-    const { ending, end } = this.#stream;
-    const subscription = await service.store.subscribe(keys.events, hear, ending).catch(() => undefined);
+    const { stopSignal, end } = this.#stream;
+    const subscription = await service.store
+      .subscribe(keys.events, onMessage, stopSignal)
+      .catch(() => undefined);
     void subscription?.closed.then(end);
   }
 
   async sendChanges(): Promise<void> {
-    const announced = this.#announced;
-    this.#announced = new Set();
-    this.#announcement = new AbortController();
-    for (const state of await readStates(this.#c, this.#names, announced)) {
+    const changedNames = this.#changedNames;
+    this.#changedNames = new Set();
+    this.#wakeController = new AbortController();
+    for (const state of await readStates(this.#c, this.#names, changedNames)) {
       const text = JSON.stringify(state);
-      if (this.#sent.get(state.name) !== text) this.#stream.send("state", text);
-      this.#sent.set(state.name, text);
+      if (this.#lastSentByName.get(state.name) !== text) this.#stream.send("state", text);
+      this.#lastSentByName.set(state.name, text);
     }
   }
 
   /** Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
     const { db, onEvent, tenant } = tenantContext(this.#c);
-    const { ending, end } = this.#stream;
-    void pause(LIFETIME_MS, ending).then(end);
+    const { stopSignal, end } = this.#stream;
+    void sleepUnlessAborted(LIFETIME_MS, stopSignal).then(end);
     try {
-      while (getRuntimeKey() !== "workerd" || db.hasRequests(REQUESTS_PER_READ)) {
-        await pause(PACE_MS, ending);
-        await pause(READ_EVERY_MS - PACE_MS, AbortSignal.any([ending, this.#announcement.signal]));
-        if (ending.aborted) return;
+      while (getRuntimeKey() !== "workerd" || db.hasRequestBudget(REQUESTS_PER_READ)) {
+        await sleepUnlessAborted(MIN_READ_INTERVAL_MS, stopSignal);
+        await sleepUnlessAborted(
+          READ_EVERY_MS - MIN_READ_INTERVAL_MS,
+          AbortSignal.any([stopSignal, this.#wakeController.signal]),
+        );
+        if (stopSignal.aborted) return;
         await this.sendChanges();
       }
     } catch (error) {

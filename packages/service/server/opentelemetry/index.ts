@@ -19,7 +19,9 @@ export interface OpenTelemetryOptions {
 }
 
 /** Bucket boundaries in seconds, from the OpenTelemetry HTTP semantic conventions. */
-const SECONDS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 25];
+const REQUEST_BUCKET_SECONDS = [
+  0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 25,
+];
 /**
  * The HTTP methods that the OpenTelemetry conventions list. Others are recorded as `_OTHER`, because clients can invent
  * methods, and each one would create a new metric series.
@@ -27,7 +29,7 @@ const SECONDS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 
 const METHODS = ["CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "QUERY", "TRACE"];
 /** The `sampled` and `random` flags, the only ones defined in W3C Trace Context Level 2. */
 const KNOWN_FLAGS = 0b11;
-const HOLD_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600];
+const HOLD_BUCKET_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600];
 
 /**
  * Converts service events to OpenTelemetry metrics and spans.
@@ -42,19 +44,31 @@ const HOLD_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600];
  * lockService({ redis, operatorKey, onEvent: openTelemetry({ meter: metrics.getMeter("locks"), tracer: trace.getTracer("locks") }) });
  */
 export function openTelemetry({ meter, tracer }: OpenTelemetryOptions): (event: ServiceEvent) => void {
-  const measure = meter && measuring(meter);
+  const recordMetrics = meter && createMetricsRecorder(meter);
   return (event) => {
-    measure?.(event);
-    if (tracer && event.type === "request") span(tracer, event);
+    recordMetrics?.(event);
+    if (tracer && event.type === "request") recordSpan(tracer, event);
   };
 }
 
-function measuring(meter: Meter): (event: ServiceEvent) => void {
-  const seconds = (name: string, description: string, bounds: number[]) =>
+function createMetricsRecorder(meter: Meter): (event: ServiceEvent) => void {
+  const secondsHistogram = (name: string, description: string, bounds: number[]) =>
     meter.createHistogram(name, { unit: "s", description, advice: { explicitBucketBoundaries: bounds } });
-  const requests = seconds("http.server.request.duration", "Duration of HTTP server requests.", SECONDS);
-  const waits = seconds("holdfast.lock.wait.duration", "Time spent waiting for locks.", SECONDS);
-  const holds = seconds("holdfast.lock.hold.duration", "How long leases were held.", HOLD_SECONDS);
+  const requests = secondsHistogram(
+    "http.server.request.duration",
+    "Duration of HTTP server requests.",
+    REQUEST_BUCKET_SECONDS,
+  );
+  const waits = secondsHistogram(
+    "holdfast.lock.wait.duration",
+    "Time spent waiting for locks.",
+    REQUEST_BUCKET_SECONDS,
+  );
+  const holds = secondsHistogram(
+    "holdfast.lock.hold.duration",
+    "How long leases were held.",
+    HOLD_BUCKET_SECONDS,
+  );
   const events = meter.createCounter("holdfast.lock.events", {
     unit: "{event}",
     description: "Lock events.",
@@ -64,11 +78,11 @@ function measuring(meter: Meter): (event: ServiceEvent) => void {
     description: "Database failures.",
   });
   return (event) => {
-    if (event.type === "request") requests.record(event.durationMs / 1000, ofRequest(event));
+    if (event.type === "request") requests.record(event.durationMs / 1000, requestAttributes(event));
     else if (event.type === "trouble") failures.add(1, { "holdfast.during": event.during });
     else if (event.type === "lock") {
       const { type, kind = "mutex", waitedMs, heldMs } = event.event;
-      const attributes = { "holdfast.event": type, "holdfast.kind": kind, ...ofTenant(event) };
+      const attributes = { "holdfast.event": type, "holdfast.kind": kind, ...tenantAttributes(event) };
       events.add(1, attributes);
       if (heldMs !== undefined) holds.record(heldMs / 1000, attributes);
       else if (waitedMs !== undefined) waits.record(waitedMs / 1000, attributes);
@@ -76,28 +90,28 @@ function measuring(meter: Meter): (event: ServiceEvent) => void {
   };
 }
 
-function span(tracer: Tracer, event: RequestEvent): void {
+function recordSpan(tracer: Tracer, event: RequestEvent): void {
   const { at, durationMs, method, route, status, name, principal } = event;
-  const known = METHODS.includes(method);
-  const made = tracer.startSpan(
-    `${known ? method : "HTTP"} ${route}`,
+  const isKnownMethod = METHODS.includes(method);
+  const span = tracer.startSpan(
+    `${isKnownMethod ? method : "HTTP"} ${route}`,
     {
       kind: SpanKind.SERVER,
       startTime: at - durationMs,
       attributes: {
-        ...ofRequest(event),
-        ...(!known && { "http.request.method_original": method }),
+        ...requestAttributes(event),
+        ...(!isKnownMethod && { "http.request.method_original": method }),
         ...(name !== undefined && { "holdfast.lock.name": name }),
         ...(principal !== undefined && { "enduser.id": principal }),
       },
     },
     findParent(event),
   );
-  if (status >= 500) made.setStatus({ code: SpanStatusCode.ERROR });
-  made.end(at);
+  if (status >= 500) span.setStatus({ code: SpanStatusCode.ERROR });
+  span.end(at);
 }
 
-function ofRequest(event: RequestEvent): Attributes {
+function requestAttributes(event: RequestEvent): Attributes {
   const { method, route, scheme, status, code } = event;
   return {
     "http.request.method": METHODS.includes(method) ? method : "_OTHER",
@@ -105,11 +119,11 @@ function ofRequest(event: RequestEvent): Attributes {
     "http.response.status_code": status,
     "url.scheme": scheme,
     ...(status >= 500 && { "error.type": code ?? String(status) }),
-    ...ofTenant(event),
+    ...tenantAttributes(event),
   };
 }
 
-function ofTenant({ tenant }: { readonly tenant?: string | undefined }): Attributes {
+function tenantAttributes({ tenant }: { readonly tenant?: string | undefined }): Attributes {
   return tenant === undefined ? {} : { "holdfast.tenant": tenant };
 }
 

@@ -1,6 +1,6 @@
 import { parseUrl } from "@holdfast/sdk/internal";
 import { misconfigured } from "../problem.ts";
-import { isInside } from "./private-addresses.ts";
+import { isPrivateHost } from "./private-addresses.ts";
 
 /** Configures which problems trigger alerts and where they're sent. Requests can't change these deployment settings. */
 export interface AlertsOptions {
@@ -42,10 +42,10 @@ export interface AlertWebhook {
   readonly secret?: string;
 }
 
-const OPTION = "alerts (HOLDFAST_ALERTS)";
-const MIN_MS = 60_000;
-const MAX_MS = 30 * 86_400_000;
-const KNOWN = [
+const OPTION_LABEL = "alerts (HOLDFAST_ALERTS)";
+const MIN_THRESHOLD_MS = 60_000;
+const MAX_THRESHOLD_MS = 30 * 86_400_000;
+const KNOWN_SETTINGS = [
   "webhooks",
   "dashboardUrl",
   "heldMs",
@@ -60,32 +60,34 @@ const KNOWN = [
 /** @throws Problem `misconfigured`. The message omits webhook URLs because they're secret. */
 export function checkAlerts(alerts: AlertsOptions | undefined): void {
   if (alerts === undefined) return;
-  const unknown = Object.keys(alerts).find((name) => !KNOWN.includes(name));
-  if (unknown !== undefined)
-    throw misconfigured(`${OPTION} has an unknown setting: ${JSON.stringify(unknown)}.`);
+  const unknownSetting = Object.keys(alerts).find((name) => !KNOWN_SETTINGS.includes(name));
+  if (unknownSetting !== undefined)
+    throw misconfigured(`${OPTION_LABEL} has an unknown setting: ${JSON.stringify(unknownSetting)}.`);
   const { webhooks, dashboardUrl, allowInside = false } = alerts;
   if (!Array.isArray(webhooks) || webhooks.length === 0 || webhooks.length > 10)
-    throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10 entries.`);
+    throw misconfigured(`${OPTION_LABEL}: webhooks must be a list of 1 to 10 entries.`);
   if (!/^https?:$/.test(parseUrl(dashboardUrl)?.protocol ?? ""))
     throw misconfigured(
-      `${OPTION}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
+      `${OPTION_LABEL}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
     );
   for (const name of ["heldMs", "waitedMs"] as const) {
-    const ms = alerts[name] ?? MIN_MS;
-    if (ms !== false && !(Number.isInteger(ms) && ms >= MIN_MS && ms <= MAX_MS))
-      throw misconfigured(`${OPTION}: ${name} must be an integer from ${MIN_MS} to ${MAX_MS}, or false.`);
+    const ms = alerts[name] ?? MIN_THRESHOLD_MS;
+    if (ms !== false && !(Number.isInteger(ms) && ms >= MIN_THRESHOLD_MS && ms <= MAX_THRESHOLD_MS))
+      throw misconfigured(
+        `${OPTION_LABEL}: ${name} must be an integer from ${MIN_THRESHOLD_MS} to ${MAX_THRESHOLD_MS}, or false.`,
+      );
   }
   for (const [i, webhook] of webhooks.entries()) {
-    const wrong = wrongWith(webhook, allowInside);
-    if (wrong !== undefined) throw misconfigured(`${OPTION}: webhook ${i + 1} ${wrong}.`);
+    const problem = findWebhookProblem(webhook, allowInside);
+    if (problem !== undefined) throw misconfigured(`${OPTION_LABEL}: webhook ${i + 1} ${problem}.`);
   }
 }
 
-function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
+function findWebhookProblem({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
   const url = parseUrl(text);
   if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
   if (url.username !== "" || url.password !== "") return "must not have a username or password in its URL";
-  if (!allowInside && isInside(url.hostname))
+  if (!allowInside && isPrivateHost(url.hostname))
     return "has a private network address; set allowInside to allow it";
   if (!allowInside && url.protocol !== "https:") return "must have an https URL";
   if (kind !== "slack" && kind !== "signed") return 'must have kind set to "slack" or "signed"';
@@ -95,21 +97,21 @@ function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowIn
   return undefined;
 }
 
-const PREFIX = "whsec_";
+const SECRET_PREFIX = "whsec_";
 
 /**
  * Returns a secret's HMAC keys. A secret without the `whsec_` prefix can have two: its raw bytes, which earlier
  * versions of this service used, and its base64-decoded bytes, which Standard Webhooks always uses.
  */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
-  const encoded = secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;
+  const encoded = secret.startsWith(SECRET_PREFIX) ? secret.slice(SECRET_PREFIX.length) : secret;
   const decoded = fromBase64(encoded);
-  return secret.startsWith(PREFIX) ? decoded : [new TextEncoder().encode(secret), ...decoded];
+  return secret.startsWith(SECRET_PREFIX) ? decoded : [new TextEncoder().encode(secret), ...decoded];
 }
 
 function fromBase64(text: string): Uint8Array<ArrayBuffer>[] {
   try {
-    return [Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))];
+    return [Uint8Array.from(atob(text), (char) => char.charCodeAt(0))];
   } catch {
     return [];
   }

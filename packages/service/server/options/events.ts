@@ -34,7 +34,7 @@ export interface RequestEvent extends RequestInfo {
 }
 
 /** Fields shared by both failure events. */
-interface Failed {
+interface FailureFields {
   /** What went wrong, without secrets. */
   readonly reason?: string | undefined;
   readonly status?: number | undefined;
@@ -46,7 +46,7 @@ interface Failed {
  * Emitted when a request is rejected for invalid credentials, missing permissions, or rate limiting. A `request` event
  * is also emitted.
  */
-export interface RefusedEvent extends RequestInfo, Failed {
+export interface RefusedEvent extends RequestInfo, FailureFields {
   readonly type: "refused";
   readonly code: "unauthorized" | "forbidden" | "rate-limited";
 }
@@ -63,7 +63,7 @@ export interface LockHappened {
  * Emitted when the service fails, usually because of its database. `during` identifies what was affected: a request
  * (which returned 503 or 500), the history (now incomplete), or `alerting` (which is retried).
  */
-export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
+export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, FailureFields {
   readonly type: "trouble";
   readonly at: number;
   readonly during: "request" | "recording" | "following" | "alerting";
@@ -75,7 +75,7 @@ export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
  * Whether to skip logging a `request` event because a `refused` or `trouble` event already logs the request and the
  * reason. A request that fails with `stopping` emits neither of those events.
  */
-const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
+const hasFailureEvent = ({ status, code }: { status: number; code?: string | undefined }) =>
   code !== undefined &&
   code !== "stopping" &&
   (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
@@ -89,7 +89,7 @@ const isExplained = ({ status, code }: { status: number; code?: string | undefin
  */
 export function jsonLogs(write?: (line: string, event: ServiceEvent) => void): (event: ServiceEvent) => void {
   return (event) => {
-    if (event.type === "request" && isExplained(event)) return;
+    if (event.type === "request" && hasFailureEvent(event)) return;
     const line = JSON.stringify({ time: new Date(event.at).toISOString(), ...event });
     if (write) write(line, event);
     else if (event.type === "trouble") console.error(line);

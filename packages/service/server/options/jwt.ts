@@ -3,7 +3,7 @@ import { z } from "@hono/zod-openapi";
 import { keyInfo, LIMITS, type Scope, scope, tenant } from "../../protocol/index.ts";
 import { checkOption } from "../validate.ts";
 
-const ASYMMETRIC = ["ES256", "RS256"];
+const ASYMMETRIC_ALGORITHMS = ["ES256", "RS256"];
 
 const publicKey = z
   .looseObject({ kty: z.enum(["EC", "RSA"]) })
@@ -41,49 +41,55 @@ const issuer = z
     rateLimit: keyInfo.shape.rateLimit,
     clockToleranceS: z.int().min(0).max(300).default(5),
   })
-  .refine((it) => [it.secret, it.jwksUrl, it.jwks].filter((keys) => keys !== undefined).length === 1, {
-    path: ["secret"],
-    message: "exactly one of secret, jwksUrl and jwks must be set",
-  })
+  .refine(
+    (config) =>
+      [config.secret, config.jwksUrl, config.jwks].filter((keys) => keys !== undefined).length === 1,
+    {
+      path: ["secret"],
+      message: "exactly one of secret, jwksUrl and jwks must be set",
+    },
+  )
   // Don't mix algorithm families, or a public key could be used as a shared secret.
   .refine(
-    (it) =>
-      it.secret !== undefined
-        ? it.algorithms.every((name) => name === "HS256")
-        : it.algorithms.every((name) => ASYMMETRIC.includes(name)),
+    (config) =>
+      config.secret !== undefined
+        ? config.algorithms.every((name) => name === "HS256")
+        : config.algorithms.every((name) => ASYMMETRIC_ALGORITHMS.includes(name)),
     { path: ["algorithms"], message: "must be HS256 for a secret, or ES256 or RS256 for public keys" },
   )
-  .refine((it) => (it.tenantClaim === undefined) === (it.tenants === undefined), {
+  .refine((config) => (config.tenantClaim === undefined) === (config.tenants === undefined), {
     path: ["tenants"],
     message: "is required with tenantClaim and not allowed without it",
   })
-  .refine((it) => it.tenant === undefined || it.tenantClaim === undefined, {
+  .refine((config) => config.tenant === undefined || config.tenantClaim === undefined, {
     path: ["tenant"],
     message: "cannot be combined with tenantClaim",
   })
-  .transform((it) => ({ ...it, name: it.name ?? parseHost(it.issuer) }));
+  .transform((config) => ({ ...config, name: config.name ?? parseHost(config.issuer) }));
 
 const issuers = z
   .array(issuer)
-  .refine((list) => differ(list.map((it) => it.issuer)), "must not contain duplicate issuers")
-  .refine((list) => differ(list.map((it) => it.name)), "must not contain duplicate names");
+  .refine((list) => areUnique(list.map((config) => config.issuer)), "must not contain duplicate issuers")
+  .refine((list) => areUnique(list.map((config) => config.name)), "must not contain duplicate names");
 
 /** @throws Problem `misconfigured`, naming the invalid option but not its value. */
-export function checkIssuers(given: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
+export function checkIssuers(input: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
   const max = maxTenantLength(namespace);
-  const fits = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
+  const hasValidTenantLengths = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
     [tenant, ...tenants].every((text) => text.length <= max);
-  const fitting = issuers.refine((list) => list.every(fits), {
+  const schema = issuers.refine((list) => list.every(hasValidTenantLengths), {
     message: `tenant names must be at most ${max} characters long with this namespace`,
   });
-  return checkOption(fitting, given, option) as readonly CheckedIssuer[];
+  return checkOption(schema, input, option) as readonly CheckedIssuer[];
 }
 
 /** Keys must be fetched securely, or an attacker could replace them. */
 function isSafeUrl(text: string): boolean {
   const { protocol, hostname = "", username, password } = parseUrl(text) ?? {};
-  const local = ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
-  return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
+  const isLoopback = ["localhost", "127.0.0.1", "[::1]"].includes(hostname);
+  return (
+    (protocol === "https:" || (protocol === "http:" && isLoopback)) && username === "" && password === ""
+  );
 }
 
 /**
@@ -94,8 +100,8 @@ function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }
 
-function differ(texts: readonly string[]): boolean {
-  return new Set(texts).size === texts.length;
+function areUnique(values: readonly string[]): boolean {
+  return new Set(values).size === values.length;
 }
 
 /** A trusted JWT issuer and the permissions its tokens grant. */

@@ -91,7 +91,7 @@ export const OPTION_NAMES = {
 } as const;
 
 const DAY_MS = 86_400_000;
-const history = z.strictObject({
+const historySchema = z.strictObject({
   events: z.int().min(100).max(1_000_000).default(10_000),
   keepMs: z
     .int()
@@ -99,7 +99,7 @@ const history = z.strictObject({
     .max(90 * DAY_MS)
     .default(7 * DAY_MS),
 });
-const keyCacheMs = z.int().min(0).max(600_000).default(30_000);
+const keyCacheMsSchema = z.int().min(0).max(600_000).default(30_000);
 
 /** @throws Problem `misconfigured`, naming the missing or invalid option. */
 export function checkOptions(options: LockServiceOptions): CheckedOptions {
@@ -122,9 +122,9 @@ export function checkOptions(options: LockServiceOptions): CheckedOptions {
   return {
     ...options,
     namespace,
-    history: checkOption(history, options.history || {}, OPTION_NAMES.history),
+    history: checkOption(historySchema, options.history || {}, OPTION_NAMES.history),
     hasHistory: options.history !== false,
-    keyCacheMs: checkOption(keyCacheMs, options.keyCacheMs, OPTION_NAMES.keyCacheMs),
+    keyCacheMs: checkOption(keyCacheMsSchema, options.keyCacheMs, OPTION_NAMES.keyCacheMs),
     jwt: checkIssuers(options.jwt ?? [], OPTION_NAMES.jwt, namespace),
   };
 }
@@ -155,10 +155,10 @@ export type NodesOptions = Pick<
 >;
 
 /** Matches any local port, because development servers pick a free one. */
-const ANY_PORT = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\*$/;
+const ANY_LOCAL_PORT_PATTERN = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\*$/;
 
 function isOrigin(text: string): boolean {
-  return ANY_PORT.test(text) || parseUrl(text)?.origin === text;
+  return ANY_LOCAL_PORT_PATTERN.test(text) || parseUrl(text)?.origin === text;
 }
 
 /** The authenticated caller. */

@@ -3,11 +3,11 @@ import { parseUrl } from "@holdfast/sdk/internal";
 /** Detects private network addresses, so a misconfiguration can't make the service send requests to them. */
 
 /** Hostnames that only resolve on a private network. Names without a dot are also treated as private. */
-const INSIDE_NAMES =
+const PRIVATE_HOSTNAME_PATTERN =
   /(?:^|\.)(?:localhost|local|localdomain|internal|intranet|private|corp|home|lan|home\.arpa|test|invalid|example|onion)$/;
 
 /** All non-public ranges (RFC 6890 and its registry). */
-const INSIDE_IPV4: readonly (readonly [from: string, bits: number])[] = [
+const PRIVATE_IPV4_RANGES: readonly (readonly [from: string, bits: number])[] = [
   ["0.0.0.0", 8],
   ["10.0.0.0", 8],
   ["100.64.0.0", 10],
@@ -29,35 +29,36 @@ const INSIDE_IPV4: readonly (readonly [from: string, bits: number])[] = [
  *
  * @param host - Normalized as in `URL.hostname`: `[::1]`, or `127.0.0.1` for `2130706433`.
  */
-export function isInside(host: string): boolean {
+export function isPrivateHost(host: string): boolean {
   const name = host.toLowerCase().replace(/\.$/, "");
-  if (/^\[.*\]$/.test(name) || name.includes(":")) return isInsideIpv6(name.replace(/^\[|\]$/g, ""));
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isInsideIpv4(toNumber(name));
-  return !name.includes(".") || INSIDE_NAMES.test(name);
+  if (/^\[.*\]$/.test(name) || name.includes(":")) return isPrivateIpv6(name.replace(/^\[|\]$/g, ""));
+  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isPrivateIpv4(toNumber(name));
+  return !name.includes(".") || PRIVATE_HOSTNAME_PATTERN.test(name);
 }
 
 function toNumber(ipv4: string): number {
   return ipv4.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-function isInsideIpv4(address: number): boolean {
-  return INSIDE_IPV4.some(([from, bits]) => {
+function isPrivateIpv4(address: number): boolean {
+  return PRIVATE_IPV4_RANGES.some(([from, bits]) => {
     const size = 2 ** (32 - bits);
     return Math.floor(address / size) === Math.floor(toNumber(from) / size);
   });
 }
 
-function isInsideIpv6(address: string): boolean {
+function isPrivateIpv6(address: string): boolean {
   const url = parseUrl(`http://[${address.replace(/%.*$/, "")}]`);
   if (url === undefined) return true;
   const parts = splitAddress(url.hostname.slice(1, -1));
   const [a = 0, b = 0, c = 0] = parts;
-  const ipv4 = (high = 0, low = 0) => isInsideIpv4(high * 65_536 + low);
+  const embedsPrivateIpv4 = (high = 0, low = 0) => isPrivateIpv4(high * 65_536 + low);
   // Embedded IPv4 addresses: mapped, translated, and 6to4.
-  if (parts.slice(0, 5).every((part) => part === 0) && parts[5] === 0xffff) return ipv4(parts[6], parts[7]);
+  if (parts.slice(0, 5).every((part) => part === 0) && parts[5] === 0xffff)
+    return embedsPrivateIpv4(parts[6], parts[7]);
   if (a === 0x64 && b === 0xff9b && parts.slice(2, 6).every((part) => part === 0))
-    return ipv4(parts[6], parts[7]);
-  if (a === 0x2002) return ipv4(b, c);
+    return embedsPrivateIpv4(parts[6], parts[7]);
+  if (a === 0x2002) return embedsPrivateIpv4(b, c);
   // Otherwise, only global unicast is public, excluding the protocol assignment and documentation ranges.
   const isGlobal = (a & 0xe000) === 0x2000;
   return !isGlobal || (a === 0x2001 && (b < 0x200 || b === 0xdb8)) || (a === 0x3fff && b < 0x1000);
@@ -66,7 +67,8 @@ function isInsideIpv6(address: string): boolean {
 /** @param address - In URL form: hexadecimal, with no zone. */
 function splitAddress(address: string): number[] {
   const [head = "", tail = ""] = address.split("::");
-  const read = (part: string) => (part === "" ? [] : part.split(":").map((hex) => Number.parseInt(hex, 16)));
-  const [front, back] = [read(head), read(tail)];
+  const parseGroups = (part: string) =>
+    part === "" ? [] : part.split(":").map((hex) => Number.parseInt(hex, 16));
+  const [front, back] = [parseGroups(head), parseGroups(tail)];
   return [...front, ...Array<number>(8 - front.length - back.length).fill(0), ...back];
 }

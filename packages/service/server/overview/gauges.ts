@@ -1,13 +1,13 @@
-import { mayName } from "../accounts/permissions.ts";
+import { canAccessName } from "../accounts/permissions.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { type AllJobs, hasFailed, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
-import { isLeadership, liveWaiters, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
+import { type AllJobs, hasFailed, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/jobs.ts";
+import { countLiveWaiters, isElectionLock, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
 import type { Scan } from "../inventory/scan.ts";
 import type { Principal } from "../options/options.ts";
-import { family, sample } from "../prometheus.ts";
-import { maySeeJob } from "./stuck.ts";
+import { formatMetricFamily, formatSample } from "../prometheus.ts";
+import { canAccessJob } from "./stuck.ts";
 
 const HELP = {
   holdfast_locks_held: "Locks that are currently held.",
@@ -30,46 +30,48 @@ const HELP = {
     "Time since the full job list was last read. New failures are counted immediately.",
 } as const;
 
-type Values = Partial<Record<keyof typeof HELP, number>>;
+type GaugeValues = Partial<Record<keyof typeof HELP, number>>;
 
 interface Gauges {
   readonly tenant: string;
-  readonly values: Values;
+  readonly values: GaugeValues;
 }
 
 /** Unreadable data is reported as incomplete. */
 export async function readGauges(context: TenantContext, principal: Principal, scan: Scan): Promise<Gauges> {
-  const [ofLocks, ofJobs] = await Promise.all([
+  const [lockGauges, jobGauges] = await Promise.all([
     readLocks(context, scan, "oldest").then(
       (locks) => measureLocks(locks, principal),
       () => ({ holdfast_locks_complete: 0 }),
     ),
-    readJobs(context, scan, JOBS_PACE.metrics).then(
+    readJobs(context, scan, JOBS_REFRESH_INTERVALS.metrics).then(
       (jobs) => measureJobs(jobs, principal),
       () => ({ holdfast_jobs_complete: 0 }),
     ),
   ]);
-  return { tenant: context.tenant ?? "", values: { ...ofLocks, ...ofJobs } };
+  return { tenant: context.tenant ?? "", values: { ...lockGauges, ...jobGauges } };
 }
 
-function measureLocks({ locks: all, complete, scannedAt }: AllLocks, principal: Principal): Values {
-  const locks = all.filter(({ name }) => mayName(principal, name));
-  const others = locks.filter((lock) => !isLeadership(lock));
-  const longest = (moments: readonly (number | undefined)[]) =>
-    moments.reduce<number>((max, at) => (at === undefined ? max : Math.max(max, secondsSince(at))), 0);
+function measureLocks({ locks: allLocks, complete, scannedAt }: AllLocks, principal: Principal): GaugeValues {
+  const locks = allLocks.filter(({ name }) => canAccessName(principal, name));
+  const nonElectionLocks = locks.filter((lock) => !isElectionLock(lock));
+  const maxAgeSeconds = (timestamps: readonly (number | undefined)[]) =>
+    timestamps.reduce<number>((max, at) => (at === undefined ? max : Math.max(max, secondsSince(at))), 0);
   return {
     holdfast_locks_held: locks.filter(({ holders }) => holders > 0).length,
-    holdfast_locks_waiting: locks.reduce((sum, lock) => sum + liveWaiters(lock), 0),
+    holdfast_locks_waiting: locks.reduce((sum, lock) => sum + countLiveWaiters(lock), 0),
     holdfast_locks_unchecked_queues: countUncheckedQueues(locks),
-    holdfast_lock_longest_hold_seconds: longest(others.map(({ holder }) => holder?.since)),
-    holdfast_lock_longest_wait_seconds: longest(others.map(({ waitingSince }) => waitingSince)),
-    holdfast_locks_complete: Number(complete && !others.some(mayHideOlderHolder)),
+    holdfast_lock_longest_hold_seconds: maxAgeSeconds(nonElectionLocks.map(({ holder }) => holder?.since)),
+    holdfast_lock_longest_wait_seconds: maxAgeSeconds(
+      nonElectionLocks.map(({ waitingSince }) => waitingSince),
+    ),
+    holdfast_locks_complete: Number(complete && !nonElectionLocks.some(mayHideOlderHolder)),
     ...(scannedAt !== undefined && { holdfast_locks_scan_age_seconds: secondsSince(scannedAt) }),
   };
 }
 
-function measureJobs({ jobs: all, complete, readAt }: AllJobs, principal: Principal): Values {
-  const jobs = all.filter((job) => maySeeJob(principal, job));
+function measureJobs({ jobs: allJobs, complete, readAt }: AllJobs, principal: Principal): GaugeValues {
+  const jobs = allJobs.filter((job) => canAccessJob(principal, job));
   return {
     holdfast_jobs_overdue: jobs.filter(({ overdue }) => overdue).length,
     holdfast_jobs_failed: jobs.filter(hasFailed).length,
@@ -83,11 +85,11 @@ function secondsSince(at: number): number {
 }
 
 export function formatGauges(tenants: readonly Gauges[]): string {
-  const families = (Object.keys(HELP) as (keyof Values)[]).map((name) => {
+  const families = (Object.keys(HELP) as (keyof GaugeValues)[]).map((name) => {
     const samples = tenants.flatMap(({ tenant, values }) =>
-      values[name] === undefined ? [] : [sample(name, { tenant }, values[name])],
+      values[name] === undefined ? [] : [formatSample(name, { tenant }, values[name])],
     );
-    return family(name, "gauge", HELP[name], samples);
+    return formatMetricFamily(name, "gauge", HELP[name], samples);
   });
   return families.join("");
 }

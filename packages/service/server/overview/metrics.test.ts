@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { CreatedKey } from "../../protocol/index.ts";
-import { BOUNDS } from "../history/counters.ts";
-import { expectProblem, fenceAt, lockApp, OPERATOR, send, testService } from "../test-service.ts";
+import { BUCKET_BOUNDS_MS } from "../history/counters.ts";
+import { expectProblem, fenceAt, lockApp, OPERATOR_KEY, send, testService } from "../test-service.ts";
 
 const service = testService();
 afterEach(() => service.gateway.faults.clear());
@@ -38,9 +38,9 @@ test("GET /metrics returns valid and consistent Prometheus text, by tenant", asy
   const waits = (suffix: string, le = "") =>
     values.get(`holdfast_lock_wait_seconds_${suffix}{tenant="",outcome="acquired"${le}}`);
   expect([waits("count"), waits("sum")]).toEqual([4, 9000.011]);
-  expect(BOUNDS.map((bound) => waits("bucket", `,le="${bound / 1000}"`))).toEqual([
+  expect(BUCKET_BOUNDS_MS.map((bound) => waits("bucket", `,le="${bound / 1000}"`))).toEqual([
     2,
-    ...BOUNDS.slice(1).map(() => 3),
+    ...BUCKET_BOUNDS_MS.slice(1).map(() => 3),
   ]);
   expect(waits("bucket", ',le="+Inf"')).toBe(4);
   const holds = (le: string) =>
@@ -57,7 +57,7 @@ test("the holdfast_locks_held gauge counts only locks within the API key's prefi
   const rights = { label: "a", scopes: ["locks:admin"], prefixes: ["a:"] };
   const { key } = await app.call<CreatedKey>("POST", "/v1/keys", rights);
   for (const name of ["a:1", "b:1", "b:2"]) await app.acquire(name, { ttlMs: 60_000 });
-  const held = async (token = OPERATOR) =>
+  const held = async (token = OPERATOR_KEY) =>
     readExposition((await send(app.app, "GET", "/metrics", { token })).text).get(
       'holdfast_locks_held{tenant=""}',
     );

@@ -1,45 +1,54 @@
-import { exposition, type TenantCounters } from "../history/counters.ts";
+import { formatCounters, type TenantCounters } from "../history/counters.ts";
 import { DAY_MS } from "../history/minute-stats.ts";
 import { catchUp } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
-import { notices } from "../instance/quorum-counters.ts";
+import { formatQuorumCounters } from "../instance/quorum-counters.ts";
 import { forTenant, type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { READ_REQUESTS } from "../inventory/locks.ts";
-import { advanceScan, SCAN_PACE } from "../inventory/scan.ts";
+import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
 import { readTenants } from "../inventory/tenants.ts";
 import type { Principal } from "../options/options.ts";
-import { CONTENT_TYPE, family } from "../prometheus.ts";
+import { CONTENT_TYPE, formatMetricFamily } from "../prometheus.ts";
 import { formatGauges, readGauges } from "./gauges.ts";
 
 /**
  * Twice the maximum lease duration. If a tenant has been idle for longer than this, it has no expired leases left to
  * count.
  */
-const MAX_QUIET_MS = 2 * DAY_MS;
+const MAX_IDLE_MS = 2 * DAY_MS;
 
 /** `GET /metrics`. Covers the principal's tenant, or all tenants for the operator. */
 export async function metrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
-  const own = tenantContext(c);
+  const ownContext = tenantContext(c);
   // Reserve four extra requests for reading multiple tenants and writing the history.
-  const [scan] = await Promise.all([advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS + 4), catchUp(own)]);
-  const tenants = seesAllTenants(principal) ? await readTenants(own, scan) : undefined;
-  const others = [...(tenants?.activeAt.keys() ?? [])].sort().map((tenant) => forTenant(own, tenant));
-  const all = [own, ...others];
-  const active = others.filter(
-    ({ tenant = "" }) => Date.now() - (tenants?.activeAt.get(tenant) ?? 0) < MAX_QUIET_MS,
+  const [scan] = await Promise.all([
+    advanceScan(ownContext, SCAN_STEP_INTERVALS.monitor, READ_REQUESTS + 4),
+    catchUp(ownContext),
+  ]);
+  const tenants = seesAllTenants(principal) ? await readTenants(ownContext, scan) : undefined;
+  const otherContexts = [...(tenants?.activeAt.keys() ?? [])]
+    .sort()
+    .map((tenant) => forTenant(ownContext, tenant));
+  const allContexts = [ownContext, ...otherContexts];
+  const activeContexts = otherContexts.filter(
+    ({ tenant = "" }) => Date.now() - (tenants?.activeAt.get(tenant) ?? 0) < MAX_IDLE_MS,
   );
   const [gauges] = await Promise.all([
-    Promise.all(all.map((context) => readGauges(context, principal, scan))),
+    Promise.all(allContexts.map((context) => readGauges(context, principal, scan))),
     // Record expired leases now. If a tenant's only holder crashed, no other request will arrive to do it.
-    Promise.all(active.map(catchUp)),
+    Promise.all(activeContexts.map(catchUp)),
   ]);
   // Counters aggregate all locks, so they can't be filtered for a prefix-restricted key.
-  const counters = principal.prefixes.includes("") ? await Promise.all(all.map(readCounters)) : [];
+  const counters = principal.prefixes.includes("") ? await Promise.all(allContexts.map(readCounters)) : [];
   // The nodes are shared by all tenants, so only the operator sees their counters.
-  const shared = tenants ? notices(service) + formatTenantsComplete(tenants.complete) : "";
-  return c.body(exposition(counters) + formatGauges(gauges) + shared, 200, { "content-type": CONTENT_TYPE });
+  const operatorMetrics = tenants
+    ? formatQuorumCounters(service) + formatTenantsComplete(tenants.complete)
+    : "";
+  return c.body(formatCounters(counters) + formatGauges(gauges) + operatorMetrics, 200, {
+    "content-type": CONTENT_TYPE,
+  });
 }
 
 function seesAllTenants({ via, tenant }: Principal): boolean {
@@ -47,15 +56,16 @@ function seesAllTenants({ via, tenant }: Principal): boolean {
 }
 
 async function readCounters({ db, keys, tenant = "" }: TenantContext): Promise<TenantCounters> {
-  const flat = ((await awaitReply(db.redis.hgetall(keys.counters))) ?? []) as readonly string[];
+  const fieldsAndValues = ((await awaitReply(db.redis.hgetall(keys.counters))) ?? []) as readonly string[];
   const fields = new Map<string, number>();
-  for (let i = 0; i + 1 < flat.length; i += 2) fields.set(String(flat[i]), Number(flat[i + 1]));
+  for (let i = 0; i + 1 < fieldsAndValues.length; i += 2)
+    fields.set(String(fieldsAndValues[i]), Number(fieldsAndValues[i + 1]));
   return { tenant, fields };
 }
 
 function formatTenantsComplete(complete: boolean): string {
   const name = "holdfast_tenants_complete";
-  return family(
+  return formatMetricFamily(
     name,
     "gauge",
     "1 if metrics and alerts cover all tenants, 0 if there are too many tenants.",

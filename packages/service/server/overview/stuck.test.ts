@@ -2,7 +2,14 @@ import { createLocks, restStore } from "@holdfast/sdk";
 import { createCron } from "@holdfast/sdk/cron";
 import { expect, test, vi } from "vitest";
 import type { CreatedKey, InspectionBody, LockPageBody, StuckBody } from "../../protocol/index.ts";
-import { type LockApp, lockApp, readerOf, SOON, type TestOptions, testService } from "../test-service.ts";
+import {
+  createReaderHeaders,
+  type LockApp,
+  lockApp,
+  type TestOptions,
+  testService,
+  WAIT_OPTIONS,
+} from "../test-service.ts";
 
 const service = testService();
 
@@ -36,7 +43,7 @@ test("/v1/stuck returns the longest queues, longest-held locks, and recently los
   await app.acquire("quiet", { ttlMs: 60_000 });
   await asCheckout("crashed", 200);
   for (const name of ["busy", "busy", "oldest"]) await wait(app, name);
-  await vi.waitFor(async () => expect(names((await stuck(app)).losses)).toEqual(["crashed"]), SOON);
+  await vi.waitFor(async () => expect(names((await stuck(app)).losses)).toEqual(["crashed"]), WAIT_OPTIONS);
 
   const { locks, losses } = await stuck(app);
   expect(locks).toMatchObject({ total: 3, waiting: 3, complete: true });
@@ -69,14 +76,14 @@ test("waiters that have no subscription or have timed out are marked as gone and
   const leaving = new AbortController();
   const waiting = alive.acquire("stuck", { waitMs: 3_600_000, signal: leaving.signal }).catch(() => {});
   const queue = async () => (await list(app, "sort=waiting")).locks[0];
-  await vi.waitFor(async () => expect((await queue())?.waiting).toBe(3), SOON);
+  await vi.waitFor(async () => expect((await queue())?.waiting).toBe(3), WAIT_OPTIONS);
   expect((await queue())?.gone).toBe(0);
 
   await queuedEarlier(`${options.namespace}:{stuck}`, 120_000);
   const { waiters } = await app.call<InspectionBody>("GET", "/v1/locks/stuck");
   expect(waiters.map(({ gone = false }) => gone)).toEqual([true, true, false]);
   const since = waiters[2]?.since ?? 0;
-  await vi.waitFor(async () => expect(await queue()).toMatchObject({ waiting: 3, gone: 2 }), SOON);
+  await vi.waitFor(async () => expect(await queue()).toMatchObject({ waiting: 3, gone: 2 }), WAIT_OPTIONS);
   expect(Math.abs(((await queue())?.waitingSince ?? 0) - since)).toBeLessThan(1000);
   expect((await stuck(app)).locks).toMatchObject({ waiting: 1, mostWaited: [{ name: "stuck" }] });
   leaving.abort();
@@ -106,7 +113,7 @@ test("/v1/stuck returns failed and overdue jobs with their errors", async () => 
   const earlier = new Date(Date.UTC(new Date().getUTCFullYear() - 1, 0, 1));
   await cron.run({ job: "overdue", occurrence: earlier, schedule: "0 0 1 1 *", throwOnFailure: false }, fail);
 
-  await vi.waitFor(async () => expect((await stuck(app)).jobs.complete).toBe(true), SOON);
+  await vi.waitFor(async () => expect((await stuck(app)).jobs.complete).toBe(true), WAIT_OPTIONS);
   const { jobs } = await stuck(app);
   expect(jobs).toMatchObject({ total: 3, inTrouble: 2 });
   expect(jobs.worst).toMatchObject([
@@ -133,7 +140,7 @@ test("/v1/stuck refreshes its job summary if the cached one is hours old", async
 
 test("/v1/stuck and sorted lock lists include only names within the API key's prefixes", async () => {
   const app = lockApp(service.options());
-  const headers = await readerOf(app, "a:");
+  const headers = await createReaderHeaders(app, "a:");
   for (const name of ["a:1", "b:1"]) await app.acquire(name, { ttlMs: 60_000 });
   await app.call("DELETE", "/v1/locks/b:1", {});
   const seen = await app.call<StuckBody>("GET", "/v1/stuck", undefined, headers);

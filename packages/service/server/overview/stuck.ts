@@ -1,15 +1,21 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import type { LockEventBody, StuckBody } from "../../protocol/index.ts";
-import { mayName } from "../accounts/permissions.ts";
+import { canAccessName } from "../accounts/permissions.ts";
 import { latestEvents } from "../history/entries.ts";
 import { catchUp } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { type AllJobs, hasFailed, JOBS_PACE, readJobs, type SeenJob } from "../inventory/jobs.ts";
-import { isLeadership, liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
-import { type AllLocks, viewLocks } from "../inventory/locks.ts";
+import {
+  type AllJobs,
+  hasFailed,
+  JOBS_REFRESH_INTERVALS,
+  type JobSnapshot,
+  readJobs,
+} from "../inventory/jobs.ts";
+import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
+import { type AllLocks, readLocksCached } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
-import { ORDERS, toRows } from "../locks/list-rows.ts";
+import { LOCK_COMPARATORS, toRows } from "../locks/list-rows.ts";
 import type { Principal } from "../options/options.ts";
 
 const MAX_SHOWN = 10;
@@ -19,10 +25,10 @@ const MAX_LOSSES = 1000;
 export async function stuck(c: ServiceContext): Promise<Response> {
   const context = tenantContext(c);
   const { principal } = c.var;
-  const [allLocks, losses] = await Promise.all([viewLocks(context), readLosses(context, principal)]);
+  const [allLocks, losses] = await Promise.all([readLocksCached(context), readLosses(context, principal)]);
   const [locks, allJobs] = await Promise.all([
     describeLocks(context, principal, allLocks),
-    readJobs(context, allLocks.scan, JOBS_PACE.viewer),
+    readJobs(context, allLocks.scan, JOBS_REFRESH_INTERVALS.viewer),
   ]);
   return c.json(
     { asOf: Date.now(), locks, losses, jobs: describeJobs(principal, allJobs) } satisfies StuckBody,
@@ -33,22 +39,24 @@ export async function stuck(c: ServiceContext): Promise<Response> {
 async function describeLocks(
   context: TenantContext,
   principal: Principal,
-  all: AllLocks,
+  allLocks: AllLocks,
 ): Promise<StuckBody["locks"]> {
-  const mine = all.locks.filter(({ name }) => mayName(principal, name));
-  const waitedFor = mine.filter((lock) => liveWaiters(lock) > 0).sort(ORDERS.waiting);
-  const held = mine.filter(({ holder }) => holder !== undefined).sort(ORDERS.held);
-  const first = (locks: readonly SeenLock[]) =>
-    locks.filter((lock) => !isLeadership(lock)).slice(0, MAX_SHOWN);
+  const visibleLocks = allLocks.locks.filter(({ name }) => canAccessName(principal, name));
+  const contendedLocks = visibleLocks
+    .filter((lock) => countLiveWaiters(lock) > 0)
+    .sort(LOCK_COMPARATORS.waiting);
+  const held = visibleLocks.filter(({ holder }) => holder !== undefined).sort(LOCK_COMPARATORS.held);
+  const topLocks = (locks: readonly LockSnapshot[]) =>
+    locks.filter((lock) => !isElectionLock(lock)).slice(0, MAX_SHOWN);
   const [mostWaited, longestHeld] = await Promise.all([
-    toRows(context, first(waitedFor)),
-    toRows(context, first(held)),
+    toRows(context, topLocks(contendedLocks)),
+    toRows(context, topLocks(held)),
   ]);
-  const waiting = waitedFor.reduce((sum, lock) => sum + liveWaiters(lock), 0);
-  const { complete, readAt, scannedAt } = all;
-  const uncheckedQueues = countUncheckedQueues(mine);
+  const waiting = contendedLocks.reduce((sum, lock) => sum + countLiveWaiters(lock), 0);
+  const { complete, readAt, scannedAt } = allLocks;
+  const uncheckedQueues = countUncheckedQueues(visibleLocks);
   return {
-    total: mine.length,
+    total: visibleLocks.length,
     waiting,
     uncheckedQueues,
     mostWaited,
@@ -62,18 +70,18 @@ async function describeLocks(
 async function readLosses(context: TenantContext, principal: Principal): Promise<LockEventBody[]> {
   await catchUp(context);
   const losses = await latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES);
-  return losses.filter(({ name }) => mayName(principal, name)).slice(0, MAX_SHOWN);
+  return losses.filter(({ name }) => canAccessName(principal, name)).slice(0, MAX_SHOWN);
 }
 
 function describeJobs(principal: Principal, { jobs, complete, readAt }: AllJobs): StuckBody["jobs"] {
-  const mine = jobs.filter((job) => maySeeJob(principal, job));
-  const inTrouble = mine.filter((job) => job.overdue || hasFailed(job));
-  const lastWellAt = ({ lastSucceededAt, startedAt }: SeenJob) => lastSucceededAt ?? startedAt ?? 0;
-  inTrouble.sort((a, b) => lastWellAt(a) - lastWellAt(b) || (a.job < b.job ? -1 : 1));
+  const visibleJobs = jobs.filter((job) => canAccessJob(principal, job));
+  const inTrouble = visibleJobs.filter((job) => job.overdue || hasFailed(job));
+  const lastHealthyAt = ({ lastSucceededAt, startedAt }: JobSnapshot) => lastSucceededAt ?? startedAt ?? 0;
+  inTrouble.sort((a, b) => lastHealthyAt(a) - lastHealthyAt(b) || (a.job < b.job ? -1 : 1));
   const worst = inTrouble.slice(0, MAX_SHOWN).map(({ checkAt: _, ...job }) => job);
-  return { total: mine.length, inTrouble: inTrouble.length, worst, complete, readAt };
+  return { total: visibleJobs.length, inTrouble: inTrouble.length, worst, complete, readAt };
 }
 
-export function maySeeJob(principal: Principal, { job }: SeenJob): boolean {
-  return mayName(principal, taskLock({ job, occurrence: "" }));
+export function canAccessJob(principal: Principal, { job }: JobSnapshot): boolean {
+  return canAccessName(principal, taskLock({ job, occurrence: "" }));
 }

@@ -41,28 +41,28 @@ export interface ServiceVariables {
  * ```
  */
 export function optionsFromVariables(env: ServiceVariables): LockServiceOptions {
-  const options = known.get(env) ?? readAll(env);
-  known.set(env, options);
+  const options = optionsByEnv.get(env) ?? parseOptions(env);
+  optionsByEnv.set(env, options);
   return options;
 }
 
 /** Options cached by `env` object, since edge runtimes pass the same one to every request. */
-const known = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOptions>();
+const optionsByEnv = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOptions>();
 
-function readAll(env: ServiceVariables): LockServiceOptions {
+function parseOptions(env: ServiceVariables): LockServiceOptions {
   return {
     redis: readDatabase(env),
     operatorKey: readVariable(env, "HOLDFAST_API_KEY"),
     jwt: readIssuers(env),
-    nodes: json(env, "HOLDFAST_NODES"),
-    quorum: json(env, "HOLDFAST_QUORUM"),
-    acks: json(env, "HOLDFAST_ACKS"),
+    nodes: readJsonVariable(env, "HOLDFAST_NODES"),
+    quorum: readJsonVariable(env, "HOLDFAST_QUORUM"),
+    acks: readJsonVariable(env, "HOLDFAST_ACKS"),
     namespace: readNamespaceVariable(env) || undefined,
     allowedOrigins: readVariable(env, "HOLDFAST_ALLOWED_ORIGINS")
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
     history: readHistory(env),
-    alerts: json(env, "HOLDFAST_ALERTS"),
+    alerts: readJsonVariable(env, "HOLDFAST_ALERTS"),
     onEvent: isOff(env, "HOLDFAST_LOGS") ? undefined : log,
   } as LockServiceOptions;
 }
@@ -80,11 +80,11 @@ function readDatabase(env: ServiceVariables): Credentials {
 }
 
 function readHistory(env: ServiceVariables): unknown {
-  if (readVariable(env, "HOLDFAST_HISTORY").startsWith("{")) return json(env, "HOLDFAST_HISTORY");
+  if (readVariable(env, "HOLDFAST_HISTORY").startsWith("{")) return readJsonVariable(env, "HOLDFAST_HISTORY");
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }
 
-function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
+function readJsonVariable(env: ServiceVariables, name: keyof ServiceVariables): unknown {
   const text = readVariable(env, name);
   if (text === "") return undefined;
   try {
@@ -107,13 +107,13 @@ function isOff(env: ServiceVariables, name: keyof ServiceVariables): boolean {
  * @throws Problem `misconfigured`. The service validates the issuers' values.
  */
 function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
-  const issuers = json(env, "HOLDFAST_JWT") ?? [];
+  const issuers = readJsonVariable(env, "HOLDFAST_JWT") ?? [];
   const secret = readVariable(env, "HOLDFAST_JWT_SECRET");
   if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON array of issuers.");
-  const without = issuers.filter((issuer) => needsSecret(issuer));
-  if (without.length > 1)
+  const issuersWithoutSecret = issuers.filter((issuer) => needsSecret(issuer));
+  if (issuersWithoutSecret.length > 1)
     throw misconfigured('HOLDFAST_JWT has multiple HS256 issuers. Give each one its own "secret" field.');
-  if (without.length === 1 && secret === "")
+  if (issuersWithoutSecret.length === 1 && secret === "")
     throw misconfigured("HOLDFAST_JWT_SECRET must be set for the HS256 issuer.");
   return issuers.map((issuer) => (needsSecret(issuer) ? { ...issuer, secret } : issuer));
 }

@@ -4,7 +4,7 @@ import { type AppProcess, startApp } from "../../../platforms/site.ts";
 
 // Helpers for starting the built examples/one-editor app and driving it as a user.
 
-const PATIENCE = { timeout: 40_000, interval: 50 };
+const WAIT_OPTIONS = { timeout: 40_000, interval: 50 };
 
 /** Starts the app with its own database, regardless of this process's environment variables. */
 export function startOneEditor(): Promise<AppProcess> {
@@ -12,7 +12,7 @@ export function startOneEditor(): Promise<AppProcess> {
 }
 
 /** A user with a separate browser context. Each new tab hides their earlier ones. */
-export async function userOf(browser: Browser, app: AppProcess, user: string) {
+export async function createUser(browser: Browser, app: AppProcess, user: string) {
   const context: BrowserContext = await browser.createBrowserContext();
   return {
     /** Opens a document, or the list by default. */
@@ -32,24 +32,24 @@ export class Tab {
     this.page = page;
   }
 
-  says(text: string): Promise<void> {
-    return this.#until(() => this.#text("[role=status]"), text);
+  showsStatus(text: string): Promise<void> {
+    return this.#waitFor(() => this.#text("[role=status]"), text);
   }
 
   /** Pass `""` to expect no failure. */
   showsFailure(text: string): Promise<void> {
-    return this.#until(() => this.#text("[role=alert]"), text);
+    return this.#waitFor(() => this.#text("[role=alert]"), text);
   }
 
   /** Pass `null` to expect no badge. */
   showsBadge(id: string, text: string | null): Promise<void> {
-    return this.#until(() => this.#text(`a[href="#${id}"] .badge`), text);
+    return this.#waitFor(() => this.#text(`a[href="#${id}"] .badge`), text);
   }
 
-  async showsText(ending: string, state: "editable" | "read-only"): Promise<void> {
+  async showsText(suffix: string, state: "editable" | "read-only"): Promise<void> {
     const read = () => this.page.$eval("textarea", ({ value, readOnly }) => ({ value, readOnly }));
-    const value = expect.stringMatching(new RegExp(`${ending}$`));
-    await this.#until(read, { value, readOnly: state === "read-only" });
+    const value = expect.stringMatching(new RegExp(`${suffix}$`));
+    await this.#waitFor(read, { value, readOnly: state === "read-only" });
   }
 
   async append(text: string): Promise<void> {
@@ -71,39 +71,39 @@ export class Tab {
     return this.page.evaluate((selector) => document.querySelector(selector)?.textContent ?? null, selector);
   }
 
-  #until(read: () => Promise<unknown>, expected: unknown): Promise<void> {
-    return vi.waitFor(async () => expect(await read()).toEqual(expected), PATIENCE);
+  #waitFor(read: () => Promise<unknown>, expected: unknown): Promise<void> {
+    return vi.waitFor(async () => expect(await read()).toEqual(expected), WAIT_OPTIONS);
   }
 }
 
 /** Ann edits, Bob waits, Ann hands over and takes the document back, and closes her tab. */
-export async function walkMainPath(browser: Browser, app: AppProcess): Promise<void> {
-  await using ann = await userOf(browser, app, "Ann");
-  await using bob = await userOf(browser, app, "Bob");
-  const [anns, bobs] = [await ann.open("roadmap"), await bob.open()];
-  await anns.says("You are editing.");
-  await bobs.showsBadge("roadmap", "Ann");
+export async function runHappyPath(browser: Browser, app: AppProcess): Promise<void> {
+  await using ann = await createUser(browser, app, "Ann");
+  await using bob = await createUser(browser, app, "Bob");
+  const [annTab, bobTab] = [await ann.open("roadmap"), await bob.open()];
+  await annTab.showsStatus("You are editing.");
+  await bobTab.showsBadge("roadmap", "Ann");
 
-  await bobs.page.bringToFront();
-  await bobs.page.click('a[href="#roadmap"]');
-  await bobs.says("Ann is editing. You are number 1 in the queue.");
-  await bobs.showsText("reading.", "read-only");
-  await anns.says("You are editing. Bob is waiting.");
-  await anns.showsBadge("roadmap", "You · 1 waiting");
+  await bobTab.page.bringToFront();
+  await bobTab.page.click('a[href="#roadmap"]');
+  await bobTab.showsStatus("Ann is editing. You are number 1 in the queue.");
+  await bobTab.showsText("reading.", "read-only");
+  await annTab.showsStatus("You are editing. Bob is waiting.");
+  await annTab.showsBadge("roadmap", "You · 1 waiting");
 
-  await anns.append(" By Ann");
-  await anns.click("Save and hand over");
-  await anns.says("You are reading.");
-  await bobs.says("You are editing.");
-  await bobs.showsText(" By Ann", "editable");
+  await annTab.append(" By Ann");
+  await annTab.click("Save and hand over");
+  await annTab.showsStatus("You are reading.");
+  await bobTab.showsStatus("You are editing.");
+  await bobTab.showsText(" By Ann", "editable");
 
-  await bobs.append(" Not saved");
-  await anns.click("Edit again");
-  await anns.click("Take over");
-  await anns.showsText(" By Ann", "editable");
-  await bobs.says("Ann took over.");
-  await bobs.showsText(" Not saved", "read-only");
+  await bobTab.append(" Not saved");
+  await annTab.click("Edit again");
+  await annTab.click("Take over");
+  await annTab.showsText(" By Ann", "editable");
+  await bobTab.showsStatus("Ann took over.");
+  await bobTab.showsText(" Not saved", "read-only");
 
-  await anns.page.close({ runBeforeUnload: true });
-  await bobs.showsBadge("roadmap", null);
+  await annTab.page.close({ runBeforeUnload: true });
+  await bobTab.showsBadge("roadmap", null);
 }

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import type { AppProcess } from "../../../platforms/site.ts";
 import { freeze, startRealChromium, visibilityOf } from "../../../support/real-browsers.ts";
-import { startOneEditor, type Tab, userOf, walkMainPath } from "./app.ts";
+import { createUser, runHappyPath, startOneEditor, type Tab } from "./app.ts";
 import { startNetwork } from "./network.ts";
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)(
@@ -19,21 +19,21 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     afterAll(() => Promise.all([browser?.close(), app?.stop()]));
 
     it("lets two users queue for a document, hand over the lock, and take it over", () =>
-      walkMainPath(browser, app));
+      runHappyPath(browser, app));
 
     it("tells a user that their other tab is editing, and lets them take over in the new tab", async () => {
-      await using ann = await userOf(browser, app, "Ann");
+      await using ann = await createUser(browser, app, "Ann");
       const first = await ann.open("press-kit");
-      await first.says("You are editing.");
+      await first.showsStatus("You are editing.");
       const second = await ann.open("press-kit");
-      await second.says("Your other tab is editing. You are number 1 in the queue.");
+      await second.showsStatus("Your other tab is editing. You are number 1 in the queue.");
       await second.click("Edit here");
-      await second.says("You are editing.");
-      await first.says("Your other tab took over.");
+      await second.showsStatus("You are editing.");
+      await first.showsStatus("Your other tab took over.");
     });
 
     it("accepts a save only from the lock holder with the current fencing token", async () => {
-      await using ann = await userOf(browser, app, "Ann");
+      await using ann = await createUser(browser, app, "Ann");
       const tab = await ann.open("price-list");
       await tab.append(" Really");
       const saved = tab.page.waitForResponse((response) => response.request().method() === "PUT");
@@ -48,14 +48,14 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       };
       expect([await save("Bob", fence), await save("Ann", fence + 1)]).toEqual([409, 409]);
       await tab.click("Done");
-      await tab.says("You are reading.");
+      await tab.showsStatus("You are reading.");
       await tab.showsBadge("price-list", null);
       expect(await save("Ann", fence)).toBe(409);
     });
 
     it("does not show the previous user's draft or documents after sign-out", async () => {
-      await using ann = await userOf(browser, app, "Ann");
-      await using carol = await userOf(browser, app, "Carol");
+      await using ann = await createUser(browser, app, "Ann");
+      await using carol = await createUser(browser, app, "Carol");
       const [tab, carols] = [await ann.open("meeting-notes"), await carol.open()];
       await tab.append(" By Ann");
       tab.page.once("dialog", (dialog) => dialog.dismiss());
@@ -74,18 +74,18 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
 
     it("warns the editing user and shows lock status as Unknown when the network is down", async () => {
       await using network = await startNetwork(app.url, () => {});
-      await using ann = await userOf(browser, { ...app, url: network.url }, "Ann");
+      await using ann = await createUser(browser, { ...app, url: network.url }, "Ann");
       const tab = await ann.open("salaries");
       await tab.showsText("", "editable");
       await tab.showsBadge("press-kit", null);
       network.setOnline(false);
-      await tab.says("The connection is failing. You may soon lose your turn to edit.");
+      await tab.showsStatus("The connection is failing. You may soon lose your turn to edit.");
       await tab.showsBadge("press-kit", "Unknown");
     });
 
     it("keeps the draft if a save fails offline, and shows the failure until a save succeeds", async () => {
       await using network = await startNetwork(app.url, () => {});
-      await using ann = await userOf(browser, { ...app, url: network.url }, "Ann");
+      await using ann = await createUser(browser, { ...app, url: network.url }, "Ann");
       const tab = await ann.open("roadmap");
       await tab.append(" Typed offline");
       network.setOnline(false);
@@ -100,12 +100,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     });
 
     it("clears the error from a failed takeover once the user gets the lock", async () => {
-      await using ann = await userOf(browser, app, "Ann");
-      await using bob = await userOf(browser, app, "Bob");
+      await using ann = await createUser(browser, app, "Ann");
+      await using bob = await createUser(browser, app, "Bob");
       const bobs = await bob.open("press-kit");
-      await bobs.says("You are editing.");
+      await bobs.showsStatus("You are editing.");
       const anns = await ann.open("press-kit");
-      await anns.says("Bob is editing. You are number 1 in the queue.");
+      await anns.showsStatus("Bob is editing. You are number 1 in the queue.");
       await anns.page.setRequestInterception(true);
       anns.page.on("request", async (request) => {
         const isTakeover = request.hasPostData() && (await request.fetchPostData())?.includes('"steal":true');
@@ -114,20 +114,20 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await anns.click("Take over");
       await anns.page.waitForSelector("[role=alert]::-p-text(Taking over failed.)");
       await bobs.click("Save and hand over");
-      await anns.says("You are editing.");
+      await anns.showsStatus("You are editing.");
       await anns.showsFailure("");
     });
 
     it("keeps locks in hidden tabs, and passes locks from closed, frozen, or offline tabs to waiters", async () => {
-      await using ann = await userOf(browser, app, "Ann");
-      await using bob = await userOf(browser, app, "Bob");
+      await using ann = await createUser(browser, app, "Ann");
+      await using bob = await createUser(browser, app, "Bob");
       const ids = ["release-notes", "style-guide", "terms-of-use", "onboarding"];
       const pairs: { editor: Tab; waiter: Tab }[] = [];
       for (const id of ids) {
         const editor = await ann.open(id);
-        await editor.says("You are editing.");
+        await editor.showsStatus("You are editing.");
         const waiter = await bob.open(id);
-        await waiter.says("Ann is editing. You are number 1 in the queue.");
+        await waiter.showsStatus("Ann is editing. You are number 1 in the queue.");
         pairs.push({ editor, waiter });
       }
       const [annsList, bobsList] = [await ann.open(), await bob.open()];
@@ -145,19 +145,19 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await closed.editor.page.close({ runBeforeUnload: true });
       const resume = await freeze(frozen.editor.page);
       await offline.editor.page.setOfflineMode(true);
-      for (const { waiter } of [closed, frozen, offline]) await waiter.says("You are editing.");
+      for (const { waiter } of [closed, frozen, offline]) await waiter.showsStatus("You are editing.");
       for (const id of ids.slice(1)) await annsList.showsBadge(id, "Bob");
 
       // The tab has now been hidden for longer than its TTL.
       await annsList.showsBadge("release-notes", "You · 1 waiting");
       await hidden.editor.showsText("", "editable");
       await resume();
-      for (const { editor } of [frozen, offline]) await editor.says("You lost the lock.");
+      for (const { editor } of [frozen, offline]) await editor.showsStatus("You lost the lock.");
 
       await offline.editor.click("Edit again");
-      await offline.editor.says("You are offline. You can edit as soon as the connection is back.");
+      await offline.editor.showsStatus("You are offline. You can edit as soon as the connection is back.");
       await offline.editor.page.setOfflineMode(false);
-      await offline.editor.says("Bob is editing. You are number 1 in the queue.");
+      await offline.editor.showsStatus("Bob is editing. You are number 1 in the queue.");
       await offline.waiter.click("Save and hand over");
       await offline.editor.showsText(" Typed before the outage", "editable");
     });

@@ -1,7 +1,7 @@
 import { it } from "vitest";
 import { firefoxPath } from "../../../../scripts/system-packages.ts";
 import { startFirefox } from "../../../support/real-browsers.ts";
-import { startOneEditor, walkMainPath } from "./app.ts";
+import { runHappyPath, startOneEditor } from "./app.ts";
 
 // `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.
 it.skipIf(firefoxPath() === null && !process.env.CI)(
@@ -10,7 +10,7 @@ it.skipIf(firefoxPath() === null && !process.env.CI)(
   async () => {
     await using stack = new AsyncDisposableStack();
     const app = stack.adopt(await startOneEditor(), (app) => app.stop());
-    await walkMainPath(
+    await runHappyPath(
       stack.adopt(await startFirefox(), (browser) => browser.close()),
       app,
     );

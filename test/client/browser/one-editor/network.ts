@@ -8,25 +8,25 @@ export type Network = Awaited<ReturnType<typeof startNetwork>>;
 export async function startNetwork(appUrl: string, onStored: (text: string) => void) {
   const connections = new Set<{ destroy(): void }>();
   let isOnline = true;
-  let heldAnswers: (() => void)[] | undefined;
-  let savesAtServer = 0;
+  let delayedResponses: (() => void)[] | undefined;
+  let savesInFlight = 0;
 
-  const serving = await serve(async (request, response) => {
+  const server = await serve(async (request, response) => {
     const body = await textOf(request).catch(() => undefined);
     if (!isOnline || body === undefined) return response.destroy();
     const { method, url = "", headers } = request;
     const isSave = method === "PUT" && url.startsWith("/api/documents/");
-    if (isSave) savesAtServer++;
-    const upstream = send(appUrl + url, { method, headers, agent: false }, (answer) => {
-      const pass = () => {
-        response.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
-        answer.on("error", () => response.destroy()).pipe(response);
+    if (isSave) savesInFlight++;
+    const upstream = send(appUrl + url, { method, headers, agent: false }, (upstreamResponse) => {
+      const forward = () => {
+        response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers).flushHeaders();
+        upstreamResponse.on("error", () => response.destroy()).pipe(response);
       };
-      if (!isSave) return pass();
-      savesAtServer--;
-      if (answer.statusCode === 204) onStored(JSON.parse(body).text);
-      if (heldAnswers) heldAnswers.push(pass);
-      else pass();
+      if (!isSave) return forward();
+      savesInFlight--;
+      if (upstreamResponse.statusCode === 204) onStored(JSON.parse(body).text);
+      if (delayedResponses) delayedResponses.push(forward);
+      else forward();
     });
     upstream.on("error", () => response.destroy()).end(body);
     connections.add(response);
@@ -37,20 +37,20 @@ export async function startNetwork(appUrl: string, onStored: (text: string) => v
   });
 
   return {
-    ...serving,
+    ...server,
     isOnline: () => isOnline,
-    hasSaveAtServer: () => savesAtServer > 0,
+    hasSaveInFlight: () => savesInFlight > 0,
     setOnline(online: boolean) {
       isOnline = online;
       if (!online) for (const connection of connections) connection.destroy();
     },
     /** Delays save responses until the returned function is called. */
-    holdAnswers(): () => void {
-      const held: (() => void)[] = [];
-      heldAnswers = held;
+    delayResponses(): () => void {
+      const pending: (() => void)[] = [];
+      delayedResponses = pending;
       return () => {
-        heldAnswers = undefined;
-        for (const pass of held) pass();
+        delayedResponses = undefined;
+        for (const forward of pending) forward();
       };
     },
   };

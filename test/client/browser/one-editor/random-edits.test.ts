@@ -4,7 +4,7 @@ import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import { startRealChromium } from "../../../support/real-browsers.ts";
 import { startOneEditor } from "./app.ts";
 import { startNetwork } from "./network.ts";
-import { Typist } from "./simulated-user.ts";
+import { SimulatedUser } from "./simulated-user.ts";
 
 // Two users act randomly in examples/one-editor, and no typed word may be lost. The seed fixes choices but not timing,
 // so failures also print the steps. Set HOLDFAST_PROPERTY_SEED for different choices.
@@ -18,7 +18,7 @@ const PATIENCE = { timeout: 20_000, interval: 25 };
 
 interface Word {
   readonly word: string;
-  readonly author: Typist;
+  readonly author: SimulatedUser;
   readonly id: string;
   isStored: boolean;
 }
@@ -44,22 +44,22 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
     const storedText = async (id: string) =>
       (await fetch(`${app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Judge" } })).text();
 
-    const users: Typist[] = [];
+    const users: SimulatedUser[] = [];
     for (const name of ["Ann", "Bob"]) {
       const network = stack.use(await startNetwork(app.url, onStored));
       const page = await (await browser.createBrowserContext()).newPage();
       page.on("dialog", (dialog) => dialog.accept());
       await page.goto(`${network.url}/?user=${name}#roadmap`);
       await page.waitForSelector("textarea");
-      users.push(new Typist(name, page, network));
+      users.push(new SimulatedUser(name, page, network));
     }
 
-    async function type(user: Typist, id: string) {
+    async function type(user: SimulatedUser, id: string) {
       const word = await user.type();
       if (word) words.push({ word, author: user, id, isStored: false });
     }
 
-    async function click(user: Typist, button: string) {
+    async function click(user: SimulatedUser, button: string) {
       const seen = await user.click(button);
       if (!seen) return;
       if (button === "Discard") giveUp(({ word, isStored }) => !isStored && seen.own.includes(word));
@@ -68,10 +68,10 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
     }
 
     /** Retrying is safe: a page may lag briefly, but a lost word never reappears. */
-    const checkText = (user: Typist) =>
+    const checkText = (user: SimulatedUser) =>
       vi.waitFor(async () => {
-        expect(users.some(({ network }) => network.hasSaveAtServer())).toBe(false);
-        const screen = await user.look();
+        expect(users.some(({ network }) => network.hasSaveInFlight())).toBe(false);
+        const screen = await user.readState();
         const stored = await storedText(screen.id);
         const isKept = ({ word, author, id, isStored }: Word) => {
           if (isStored) return id !== screen.id || stored.includes(word);
@@ -84,19 +84,21 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
       }, PATIENCE);
 
     /** Without this wait, most steps would hit a page that's still loading. */
-    const settle = (user: Typist) =>
+    const settle = (user: SimulatedUser) =>
       vi.waitFor(async () => {
-        const { banner, isEditable } = await user.look();
+        const { banner, isEditable } = await user.readState();
         if (!user.network.isOnline()) return;
         expect(banner).not.toMatch(/^(Connecting|You are offline)/);
         if (banner.startsWith("You are editing")) expect(isEditable).toBe(true);
       }, PATIENCE);
 
-    async function actsOf(user: Typist): Promise<[name: string, weight: number, act: () => unknown][]> {
-      const { id, isEditable, buttons } = await user.look();
+    async function actsOf(
+      user: SimulatedUser,
+    ): Promise<[name: string, weight: number, act: () => unknown][]> {
+      const { id, isEditable, buttons } = await user.readState();
       const { network } = user;
       const duringSave = (button: string, meanwhile: () => unknown) => async () => {
-        const answer = network.holdAnswers();
+        const answer = network.delayResponses();
         await click(user, button);
         await meanwhile();
         answer();

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { expect, it, vi } from "vitest";
-import { modulesOf } from "../../../docs/page-modules.ts";
+import { writePageModules } from "../../../docs/page-modules.ts";
 
 const PAGE = new URL("../../../../docs/start/platforms/react.md", import.meta.url);
-const { write } = modulesOf([]);
+const { write } = writePageModules([]);
 
 it('the React guide\'s snippet renders "Connecting…" on the server and sends no requests', async () => {
   const [, code = ""] = /^```tsx\n(.*?)^```$/ms.exec(readFileSync(PAGE, "utf8")) ?? [];

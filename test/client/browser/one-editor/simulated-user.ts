@@ -2,11 +2,11 @@ import type { Page } from "puppeteer-core";
 import type { Network } from "./network.ts";
 
 /** A user who types unique words. Each action is one browser task, so renders can't interrupt it. */
-export class Typist {
+export class SimulatedUser {
   readonly name: string;
   readonly page: Page;
   readonly network: Network;
-  #words = 0;
+  #wordCount = 0;
 
   constructor(name: string, page: Page, network: Network) {
     this.name = name;
@@ -14,7 +14,7 @@ export class Typist {
     this.network = network;
   }
 
-  look() {
+  readState() {
     return this.page.evaluate(() => {
       const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? "";
       const area = document.querySelector("textarea");
@@ -27,14 +27,14 @@ export class Typist {
         banner: textOf("[role=status]"),
         label: textOf("footer span"),
         markedUnsaved: links.filter((link) => link.textContent.includes("Not saved")).map(idOf),
-        buttons: [...document.querySelectorAll("article button:enabled")].map((one) => one.textContent),
+        buttons: [...document.querySelectorAll("article button:enabled")].map((button) => button.textContent),
       };
     });
   }
 
   /** Returns the typed word, unless the editor was read-only. */
   async type(): Promise<string | undefined> {
-    const word = `<${this.name}${++this.#words}>`;
+    const word = `<${this.name}${++this.#wordCount}>`;
     const isTyped = await this.page.$eval(
       "textarea",
       (area, word) => {

@@ -61,5 +61,5 @@ const page = {
     );
   },
 };
-export type EveryBrowserPage = typeof page;
+export type CrossBrowserPage = typeof page;
 Object.assign(globalThis, { page });

@@ -32,19 +32,19 @@ function Lock({ name }: { name: string }) {
 }
 
 function App() {
-  const [wanted, setWanted] = useState<string | undefined>(name);
+  const [lockName, setLockName] = useState<string | undefined>(name);
   return createElement(
     "main",
     null,
-    wanted !== undefined && createElement(Lock, { name: wanted }),
+    lockName !== undefined && createElement(Lock, { name: lockName }),
     createElement(
       "button",
-      { type: "button", id: "other", onClick: () => setWanted(`${name}-other`) },
+      { type: "button", id: "other", onClick: () => setLockName(`${name}-other`) },
       "Other",
     ),
     createElement(
       "button",
-      { type: "button", id: "unmount", onClick: () => setWanted(undefined) },
+      { type: "button", id: "unmount", onClick: () => setLockName(undefined) },
       "Unmount",
     ),
   );

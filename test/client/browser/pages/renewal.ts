@@ -21,12 +21,15 @@ const client = createClient({
 const root = createRoot(document.getElementById("root") as HTMLElement);
 
 function Editor({ name, options }: { name: string; options: UseLockOptions }) {
-  lab.lock = useLock(name, { ...options, onIdle: (lease) => lab.saves.push(lease.remainingMs() > 0) });
-  lab.statuses.add(lab.lock.status);
-  return lab.lock.status;
+  renewalPage.lock = useLock(name, {
+    ...options,
+    onIdle: (lease) => renewalPage.saves.push(lease.remainingMs() > 0),
+  });
+  renewalPage.statuses.add(renewalPage.lock.status);
+  return renewalPage.lock.status;
 }
 
-const lab = {
+const renewalPage = {
   client,
   lock: undefined as UseLock | undefined,
   statuses: new Set<string>(),
@@ -40,27 +43,30 @@ const lab = {
     flushSync(() =>
       root.render(createElement(StrictMode, null, createElement(LocksProvider, { client }, activity))),
     );
-    return lab.shown();
+    return renewalPage.shown();
   },
   shown: (): string => document.getElementById("root")?.textContent ?? "",
   /** Holds three locks: through the hook, `keepInPage`, and a Web Lock. */
-  async keepAll([hooked, kept, requested]: readonly [string, string, string], ttlMs: number): Promise<void> {
-    lab.render(hooked, { ttlMs });
-    const lease = await client.acquire(kept, { ttlMs });
-    lease.signal.addEventListener("abort", () => lab.lost.push(kept));
+  async keepAll(
+    [hookLockName, pageLockName, webLockName]: readonly [string, string, string],
+    ttlMs: number,
+  ): Promise<void> {
+    renewalPage.render(hookLockName, { ttlMs });
+    const lease = await client.acquire(pageLockName, { ttlMs });
+    lease.signal.addEventListener("abort", () => renewalPage.lost.push(pageLockName));
     keepInPage(lease);
-    await new Promise<void>((granted) => {
-      const forEver = () => new Promise(() => granted());
+    await new Promise<void>((onGranted) => {
+      const holdForever = () => new Promise(() => onGranted());
       createLockManager(client, { ttlMs })
-        .request(requested, forEver)
-        .catch(() => lab.lost.push(requested));
+        .request(webLockName, holdForever)
+        .catch(() => renewalPage.lost.push(webLockName));
     });
   },
   /** Time since the browser last ran an ordinary 100 ms interval. */
   throttledMs: (): number => Date.now() - tickedAt,
 };
-export type Lab = typeof lab;
-Object.assign(globalThis, { lab });
+export type RenewalPage = typeof renewalPage;
+Object.assign(globalThis, { renewalPage });
 
 let tickedAt = Date.now();
 setInterval(() => {

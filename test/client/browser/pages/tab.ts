@@ -3,13 +3,13 @@ import type { Lease } from "../../../../packages/sdk/core/index.ts";
 
 // A test-controlled page that acquires locks and reports their state.
 
-const { service, key, ...more } = Object.fromEntries(new URLSearchParams(location.search));
+const { service, key, ...otherParams } = Object.fromEntries(new URLSearchParams(location.search));
 
 const client = createClient({
   url: service ?? "",
   // Uses `getToken`, like real applications.
   getToken: async () => key ?? "",
-  ...(more.keep !== undefined && { releaseOnPageHide: false }),
+  ...(otherParams.keep !== undefined && { releaseOnPageHide: false }),
 });
 const leases = new Map<string, Lease>();
 // Chromium's driver loses pages restored from the back/forward cache, so report to the server instead.
@@ -42,11 +42,11 @@ const tab: Tab = {
   async startWorker(name, wanted) {
     worker = new Worker("worker.js", { type: "module" });
     const port = watchWorker(client);
-    const taken = new Promise<void>((resolve, reject) => {
+    const acquired = new Promise<void>((resolve, reject) => {
       worker?.addEventListener("message", ({ data }) => (data === "taken" ? resolve() : reject(data)));
     });
     worker.postMessage({ service, key, port, name, wanted }, [port]);
-    await taken;
+    await acquired;
   },
   terminate: () => worker?.terminate(),
 };

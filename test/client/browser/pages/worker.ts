@@ -7,8 +7,8 @@ addEventListener("message", async ({ data: { service, key, port, name, wanted } 
     const client = createClient({ url: service, token: key, releasePort: port });
     await client.acquire(name, { ttlMs: 60_000 });
     if (wanted) {
-      const told = { onPlace: () => postMessage("taken") };
-      await client.acquire(wanted, { ttlMs: 60_000, waitMs: Number.POSITIVE_INFINITY, ...told });
+      const queueOptions = { onPlace: () => postMessage("taken") };
+      await client.acquire(wanted, { ttlMs: 60_000, waitMs: Number.POSITIVE_INFINITY, ...queueOptions });
     } else postMessage("taken");
   } catch (error) {
     postMessage(String(error));

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import type { RedisCommand } from "../../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../../support/fixture.ts";
-import { atEveryPoint, outcomeOf } from "../interrupted-writes.ts";
+import { interruptAtEveryPoint, outcomeOf } from "../interrupted-writes.ts";
 
 // ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 
@@ -75,7 +75,7 @@ for (const lockCount of [1, 2])
     describe("P13 when the script is interrupted after any of its commands", () => {
       it("an interrupted acquire still returns the read replies", async () => {
         const { locks } = await client();
-        const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+        const { outcomes } = await interruptAtEveryPoint(fixture, async (stop) => {
           const { names, key } = scene();
           await fixture.gateway.command("SET", key, "abc");
           stop((commands) => commands.flat().includes("STRLEN"));
@@ -96,7 +96,7 @@ for (const lockCount of [1, 2])
         "a partial write rejects with unknown-outcome and releases the locks, with %s in the queue",
         async (next) => {
           const { locks } = await client();
-          const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+          const { outcomes } = await interruptAtEveryPoint(fixture, async (stop) => {
             const { names, key, last } = scene();
             let waiter: Promise<unknown> | undefined;
             const call = locks.transaction(names, [], async () => {
@@ -124,7 +124,7 @@ for (const lockCount of [1, 2])
 
       it("a failed write is never reported as a success", async () => {
         const { locks } = await client();
-        const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+        const { outcomes } = await interruptAtEveryPoint(fixture, async (stop) => {
           const { names, key } = scene();
           stop(isCommit);
           const call = locks.transaction(names, [], () => [

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createLocks, type Lease } from "../../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../../packages/sdk/stores/upstash/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { atEveryPoint } from "../interrupted-writes.ts";
+import { interruptAtEveryPoint } from "../interrupted-writes.ts";
 
 // ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 
@@ -163,7 +163,7 @@ onEveryEngine("update under faults", (fixture) => {
   describe("P13 when the script is interrupted after any of its commands", () => {
     it("an interrupted acquire still returns the current value", async () => {
       const { locks } = await client();
-      const { points } = await atEveryPoint(fixture, async (stop) => {
+      const { points } = await interruptAtEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
         await fixture.gateway.command("SET", key, "1");
         stop((commands) => commands.flat().includes(key));
@@ -174,7 +174,7 @@ onEveryEngine("update under faults", (fixture) => {
 
     it("the write happens once, and a waiter reads it", async () => {
       const { locks } = await client();
-      const { points } = await atEveryPoint(fixture, async (stop) => {
+      const { points } = await interruptAtEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
         let waiter: Promise<unknown> | undefined;
         await locks.update(key, async () => {
@@ -191,7 +191,7 @@ onEveryEngine("update under faults", (fixture) => {
 
     it("a conflict is reported, even if the other writer has stored the same value", async () => {
       const { locks } = await client();
-      const { points } = await atEveryPoint(fixture, async (stop) => {
+      const { points } = await interruptAtEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
         const change = async () => {
           await fixture.gateway.command("SET", key, "mine");
@@ -204,7 +204,7 @@ onEveryEngine("update under faults", (fixture) => {
     });
 
     it("the retry doesn't overwrite a newer value, and an applied write is never reported as a conflict", async () => {
-      const { outcomes } = await atEveryPoint(fixture, async (stop) => {
+      const { outcomes } = await interruptAtEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
         let replaced: unknown = "nothing";
         const { locks } = await client(async (url, init) => {

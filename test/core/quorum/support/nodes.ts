@@ -14,11 +14,11 @@ import {
   restStore,
   type Store,
 } from "../../../../packages/sdk/core/index.ts";
-import { type Backend, startReal, TOKEN } from "../../../support/fixture.ts";
+import { type Backend, startRealBackend, TOKEN } from "../../../support/fixture.ts";
 
 type Node = Backend<Gateway>;
 
-let names = 0;
+let nameCounter = 0;
 
 /** A client with its own connection to each node. */
 export interface QuorumClient {
@@ -40,12 +40,12 @@ export interface QuorumFixture {
 }
 
 /** Starts engines behind gateways for a test file, and initializes them as a quorum for the default namespace. */
-export function onNodes(title: string, count: number, tests: (fixture: QuorumFixture) => void): void {
+export function describeQuorum(title: string, count: number, tests: (fixture: QuorumFixture) => void): void {
   const [engine] = engines() as [TestEngine];
   describe(`${title} [${count} of ${engine.name}]`, () => {
     const nodes: Node[] = [];
     beforeAll(async () => {
-      for (let i = 0; i < count; i++) nodes.push(await startReal(engine));
+      for (let i = 0; i < count; i++) nodes.push(await startRealBackend(engine));
       await foundQuorum(connect(nodes, {}).stores, { nodeTimeoutMs: 30_000 });
     });
     afterAll(async () => {
@@ -54,13 +54,13 @@ export function onNodes(title: string, count: number, tests: (fixture: QuorumFix
     tests({
       nodes,
       client: (options = {}) => connect(nodes, options),
-      name: () => `quorum-${++names}`,
+      name: () => `quorum-${++nameCounter}`,
     });
   });
 }
 
 /** Long enough that a busy machine isn't mistaken for a failed node. Failure tests set their own timeout. */
-const PATIENT_MS = 15_000;
+const NODE_TIMEOUT_MS = 15_000;
 
 function connect(nodes: readonly Node[], options: QuorumClientOptions): QuorumClient {
   const { namespace, defaults, onEvent, retries = 3, ...quorum } = options;
@@ -74,7 +74,7 @@ function connect(nodes: readonly Node[], options: QuorumClientOptions): QuorumCl
       ...(networks[i] && { fetch: networks[i].fetch }),
     }),
   );
-  const store = quorumStore(stores, { nodeTimeoutMs: PATIENT_MS, ...quorum });
+  const store = quorumStore(stores, { nodeTimeoutMs: NODE_TIMEOUT_MS, ...quorum });
   const locks = createLocks({
     store,
     ...(namespace !== undefined && { namespace }),

@@ -3,13 +3,13 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { type CloudflareContext, cloudflareCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { cronClient, fails } from "../../client.ts";
-import { goTo } from "../../schedule/time.ts";
+import { cronClient, throwing } from "../../client.ts";
+import { sleepUntil } from "../../schedule/time.ts";
 
 // Tests wrapping a Worker's existing `scheduled` handler.
 
 const [MINUTELY, NIGHTLY] = ["* * * * *", "0 0 * * *"];
-const work = (ms: number) => goTo(Date.now() + ms);
+const work = (ms: number) => sleepUntil(Date.now() + ms);
 const midnight = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS;
 
 /** As in the native classes, members live on the prototype and require the original `this`. */
@@ -118,11 +118,11 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
 
   it("fails the run if a waitUntil promise rejects, even one registered by another waitUntil task", async () => {
     const job = f.name();
-    const purge = vi.fn(() => work(200).then(fails("the table is locked")));
+    const purge = vi.fn(() => work(200).then(throwing("the table is locked")));
     const scheduled = cloudflareCron(job, (_controller, _env, { waitUntil }) => {
       waitUntil(work(200).then(() => waitUntil(purge())));
     });
-    await goTo(midnight());
+    await sleepUntil(midnight());
     await expect(fire(scheduled)).rejects.toThrow("the table is locked");
     expect(await stateOf(job)).toBe("failed");
     await expect(fire(scheduled)).rejects.toThrow("the table is locked");
@@ -162,7 +162,7 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
         fetch: (...request) => (hasCrashed ? new Promise(() => {}) : fetch(...request)),
       });
       const start = midnight();
-      await goTo(start);
+      await sleepUntil(start);
       const crashed = fire(cloudflareCron(job, () => new Promise(() => {}), { store: dying })).catch(
         () => {},
       );
@@ -175,7 +175,7 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
       );
       const minutes = [0, 1, 2, 3].map((i) => start + (Math.ceil(crashMs / MINUTE_MS) + i) * MINUTE_MS);
       const ends = await Promise.allSettled(
-        minutes.map((minute) => goTo(minute).then(() => fire(scheduled))),
+        minutes.map((minute) => sleepUntil(minute).then(() => fire(scheduled))),
       );
       expect(ends.filter(({ status }) => status === "rejected")).toHaveLength(lost);
       expect(delaysMs).toHaveLength(4 - lost);
@@ -196,10 +196,10 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
       const quick = vi.fn();
       const scheduled = cloudflareCron({
         [sync]: { schedule: MINUTELY, run: quick },
-        [report]: { schedule: "0  0 * * *", run: () => work(10 * MINUTE_MS).then(fails("no rows")) },
+        [report]: { schedule: "0  0 * * *", run: () => work(10 * MINUTE_MS).then(throwing("no rows")) },
       });
       const start = midnight();
-      await goTo(start);
+      await sleepUntil(start);
       const slow = expect(fire(scheduled, NIGHTLY)).rejects.toThrow("no rows");
       await work(100);
       await Promise.all([fire(scheduled), fire(scheduled)]);
@@ -217,19 +217,19 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
         [f.name()]: { schedule: hourly, run },
         [f.name()]: { schedule: twiceDaily, run },
       });
-      await goTo(midnight());
+      await sleepUntil(midnight());
       await Promise.all([hourly, twiceDaily, hourly, twiceDaily].map((cron) => fire(scheduled, cron)));
       expect(seen.sort()).toEqual([hourly, twiceDaily]);
     });
 
     it("runs all jobs for a trigger, each with its own options, and retries only those that failed", async () => {
-      const [good, bad, worse] = [vi.fn(), vi.fn(fails("bad")), vi.fn(fails("worse"))];
+      const [good, bad, worse] = [vi.fn(), vi.fn(throwing("bad")), vi.fn(throwing("worse"))];
       const jobs = {
         [f.name()]: { schedule: NIGHTLY, run: bad },
         [f.name()]: { schedule: NIGHTLY, run: worse, attempts: 3 },
         [f.name()]: { schedule: NIGHTLY, run: good },
       };
-      await goTo(midnight());
+      await sleepUntil(midnight());
       for (let i = 0; i < 2; i++)
         await expect(fire(cloudflareCron(jobs, { attempts: 2 }), NIGHTLY)).rejects.toThrow(
           /2 jobs failed.*bad.*worse/,

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { fromEventBridge, withEventBridge } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { contextFor, SCHEDULE } from "./invocation.ts";
+import { contextFor, SCHEDULE_ARN_PREFIX } from "./invocation.ts";
 
-const ARN = `${SCHEDULE}default/report`;
+const ARN = `${SCHEDULE_ARN_PREFIX}default/report`;
 
 beforeEach(() => {
   for (const level of ["info", "warn"] as const) vi.spyOn(console, level).mockImplementation(() => {});

@@ -3,7 +3,7 @@ import * as platforms from "../../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { sleep } from "../timed-work.ts";
-import { contextFor, invoke, RULE } from "./invocation.ts";
+import { contextFor, invoke, RULE_ARN_PREFIX } from "./invocation.ts";
 
 const EXAMPLE = "../../../../examples/aws-lambda/src/on-schedule.ts";
 
@@ -19,7 +19,7 @@ it("the AWS Lambda example stops waiting for a slow run when the next run is due
   vi.stubGlobal("fetch", () => sleep(20 * MINUTE_MS).then(() => new Response()));
   const ends: string[] = [];
   for (const _ of [1, 2]) {
-    const event = { time: new Date().toISOString(), resources: [`${RULE}report`] };
+    const event = { time: new Date().toISOString(), resources: [`${RULE_ARN_PREFIX}report`] };
     void invoke(handler, event, contextFor(30 * MINUTE_MS)).then((end) => ends.push(end));
     await vi.advanceTimersByTimeAsync(5 * MINUTE_MS + 1000);
   }

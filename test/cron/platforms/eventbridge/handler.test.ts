@@ -11,7 +11,7 @@ import {
 import { MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";
-import { contextFor, invoke, RULE, SCHEDULE } from "./invocation.ts";
+import { contextFor, invoke, RULE_ARN_PREFIX, SCHEDULE_ARN_PREFIX } from "./invocation.ts";
 
 onEveryEngine("withEventBridge", (f) => {
   let minute: number;
@@ -29,7 +29,7 @@ onEveryEngine("withEventBridge", (f) => {
   });
   const dropRequests = () =>
     void f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-  const event = (arn = `${RULE}nightly`, minutesAgo = 0) => ({
+  const event = (arn = `${RULE_ARN_PREFIX}nightly`, minutesAgo = 0) => ({
     time: new Date((minute - minutesAgo) * MINUTE_MS).toISOString().replace(".000", ""),
     resources: [arn],
   });
@@ -55,19 +55,19 @@ onEveryEngine("withEventBridge", (f) => {
   it("runs once for each rule or schedule that fires at the same time, one at a time", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
-    const long = `${SCHEDULE}${"g".repeat(64)}/${"n".repeat(63)}`;
-    const arns = [`${RULE}a`, `${RULE}b`, `${long}1`, `${long}2`];
+    const long = `${SCHEDULE_ARN_PREFIX}${"g".repeat(64)}/${"n".repeat(63)}`;
+    const arns = [`${RULE_ARN_PREFIX}a`, `${RULE_ARN_PREFIX}b`, `${long}1`, `${long}2`];
     const ends = await Promise.all([...arns, ...arns].map((arn) => invoke(handler, event(arn))));
-    expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, mostAtOnce: 1 }]);
+    expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, peakConcurrency: 1 }]);
   });
 
   it("runs each manual test event under the job's lock, but skips a repeated request ID", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
-    const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE}ExampleRule`] };
+    const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE_ARN_PREFIX}ExampleRule`] };
     await Promise.all([event(), { key1: "value1" }, null, sample, sample].map((one) => invoke(handler, one)));
     for (const _ of [1, 2]) expect(await invoke(handler, {}, contextFor(30_000, "same-id"))).toBe("ok");
-    expect(counts).toEqual({ runs: 6, mostAtOnce: 1 });
+    expect(counts).toEqual({ runs: 6, peakConcurrency: 1 });
   });
 
   it.each([
@@ -151,8 +151,8 @@ onEveryEngine("withEventBridge", (f) => {
   );
 
   it.each([
-    [`${RULE}nightly`, "nightly", {}],
-    [`${SCHEDULE}default/nightly`, "default/nightly", { schedule: "cron(* * * * ? *)" }],
+    [`${RULE_ARN_PREFIX}nightly`, "nightly", {}],
+    [`${SCHEDULE_ARN_PREFIX}default/nightly`, "default/nightly", { schedule: "cron(* * * * ? *)" }],
   ])(
     "deduplicates against cron.run with fromEventBridge for %s, whichever runs first",
     async (arn, job, more) => {

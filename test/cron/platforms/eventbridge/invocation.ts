@@ -1,12 +1,12 @@
 import type { Context } from "aws-lambda";
 import { sleep } from "../timed-work.ts";
 
-export const RULE = "arn:aws:events:us-east-1:123456789012:rule/";
-export const SCHEDULE = "arn:aws:scheduler:us-east-1:123456789012:schedule/";
+export const RULE_ARN_PREFIX = "arn:aws:events:us-east-1:123456789012:rule/";
+export const SCHEDULE_ARN_PREFIX = "arn:aws:scheduler:us-east-1:123456789012:schedule/";
 
 export function contextFor(timeoutMs: number, awsRequestId: string = crypto.randomUUID()): Context {
-  const end = Date.now() + timeoutMs;
-  return { awsRequestId, getRemainingTimeInMillis: () => Math.max(end - Date.now(), 0) } as Context;
+  const deadline = Date.now() + timeoutMs;
+  return { awsRequestId, getRemainingTimeInMillis: () => Math.max(deadline - Date.now(), 0) } as Context;
 }
 
 /** Returns the invocation's outcome as Lambda sees it. */
@@ -15,9 +15,9 @@ export function invoke(
   event: unknown,
   context = contextFor(30_000),
 ): Promise<string> {
-  const ended = handler(event as never, context).then(
+  const outcome = handler(event as never, context).then(
     () => "ok",
     () => "error",
   );
-  return Promise.race([ended, sleep(context.getRemainingTimeInMillis()).then(() => "timeout")]);
+  return Promise.race([outcome, sleep(context.getRemainingTimeInMillis()).then(() => "timeout")]);
 }

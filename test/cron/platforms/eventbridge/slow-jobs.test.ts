@@ -4,7 +4,7 @@ import { type CronHandlerOptions, withEventBridge } from "../../../../packages/s
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { sleep, timedWork } from "../timed-work.ts";
-import { contextFor, invoke, RULE } from "./invocation.ts";
+import { contextFor, invoke, RULE_ARN_PREFIX } from "./invocation.ts";
 
 const START = Date.UTC(2027, 0, 1);
 const TIMEOUT_MS = 15 * MINUTE_MS;
@@ -17,7 +17,10 @@ afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 const wrap = (work: Parameters<typeof withEventBridge>[1], options: CronHandlerOptions = {}) =>
   withEventBridge("report", work, { ...options, store: memoryStore() });
-const eventAt = (ms: number) => ({ time: new Date(START + ms).toISOString(), resources: [`${RULE}report`] });
+const eventAt = (ms: number) => ({
+  time: new Date(START + ms).toISOString(),
+  resources: [`${RULE_ARN_PREFIX}report`],
+});
 
 async function finish<T>(pending: Promise<T>): Promise<T> {
   let hasEnded = false;
@@ -42,7 +45,7 @@ it.each<[number, CronHandlerOptions]>([
     const deliver = () => invoke(handler, eventAt(0), contextFor(timeoutMs));
     const duplicates = Array.from({ length: 20 }, () => sleep(timeoutMs - 10 * MINUTE_MS).then(deliver));
     const ends = await finish(Promise.all([deliver(), ...duplicates]));
-    expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 1, mostAtOnce: 1 }]);
+    expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 1, peakConcurrency: 1 }]);
   },
 );
 
@@ -102,7 +105,7 @@ it("withEventBridge handles Lambda's retries the same way for rate() and cron() 
 it("withEventBridge succeeds immediately without running if overlap is 'skip' and a run is in progress", async () => {
   const { ends, counts } = await fireEveryMinute({ overlap: "skip" });
   expect(ends).toEqual(ends.map((_, minute) => (minute % 3 === 0 ? "ok after 150" : "ok after 0")));
-  expect(counts).toEqual({ runs: 7, mostAtOnce: 1 });
+  expect(counts).toEqual({ runs: 7, peakConcurrency: 1 });
   expect(console.info).toHaveBeenCalledWith(expect.stringContaining("skipped report 2027-01-01T00:01"));
 });
 

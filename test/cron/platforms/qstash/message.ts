@@ -19,7 +19,7 @@ export interface MessageOptions {
 export const digestOf = (body: string) => `${createHash("sha256").update(body).digest("base64url")}=`;
 
 /** Builds a QStash request. signature.test.ts checks that QStash's own `Receiver` accepts it. */
-export async function message(id: string | undefined, options: MessageOptions = {}): Promise<Request> {
+export async function signedRequest(id: string | undefined, options: MessageOptions = {}): Promise<Request> {
   const { url = ROUTE_URL, key = KEYS.QSTASH_CURRENT_SIGNING_KEY, alg = "HS256", body = BODY } = options;
   const iat = Math.floor(Date.now() / 1000);
   const claims = { iss: "Upstash", sub: url, iat, nbf: iat, exp: iat + 300, body: digestOf(body) };

@@ -13,14 +13,14 @@ import { MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";
-import { BODY, KEYS, message, ROUTE_URL } from "./message.ts";
+import { BODY, KEYS, ROUTE_URL, signedRequest } from "./message.ts";
 
 const CRON_SECRET = "0123456789abcdef";
 type Route = (request: Request) => Promise<Response>;
 
 /** The status that QStash sees. Frameworks turn an error into a 500. */
 const send = async (route: Route, id: string) =>
-  route(await message(id)).then(
+  route(await signedRequest(id)).then(
     ({ status }) => status,
     () => 500,
   );
@@ -47,12 +47,16 @@ onEveryEngine("withQStash", (f) => {
     expect(await Promise.all(["a", "a", "b", "a"].map((id) => send(route, id)))).toEqual([
       200, 200, 200, 200,
     ]);
-    expect([await send(route, "b"), counts]).toEqual([200, { runs: 2, mostAtOnce: 1 }]);
+    expect([await send(route, "b"), counts]).toEqual([200, { runs: 2, peakConcurrency: 1 }]);
     expect((await createCron().status()).jobs).toMatchObject([{ job: "report" }]);
   });
 
   it("passes the request, its body, request.run, and extra arguments to the handler, and returns its response", async () => {
-    const [request, params, response] = [await message("msg_1"), {}, new Response(null, { status: 201 })];
+    const [request, params, response] = [
+      await signedRequest("msg_1"),
+      {},
+      new Response(null, { status: 201 }),
+    ];
     let signal: AbortSignal | undefined;
     const route = withQStash("report", async (given, second: object) => {
       expect([given === request, second === params, await given.text()]).toEqual([true, true, BODY]);
@@ -69,9 +73,9 @@ onEveryEngine("withQStash", (f) => {
     const { work, counts } = timedWork(1000);
     const route = withQStash("report", work);
     const manual = () => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
-    const requests = [await message("msg_1"), await message(undefined), manual(), manual()];
+    const requests = [await signedRequest("msg_1"), await signedRequest(undefined), manual(), manual()];
     await Promise.all(requests.map((request) => route(request)));
-    expect(counts).toEqual({ runs: 4, mostAtOnce: 1 });
+    expect(counts).toEqual({ runs: 4, peakConcurrency: 1 });
   });
 
   it.each([302, 400, 404, 429, 500])(
@@ -96,7 +100,7 @@ onEveryEngine("withQStash", (f) => {
   ])("rethrows %s from the handler and runs the handler again on redelivery", async (_, thrown) => {
     const handler = vi.fn().mockRejectedValueOnce(thrown);
     const route = withQStash("report", handler);
-    await expect(route(await message("a"))).rejects.toBe(thrown);
+    await expect(route(await signedRequest("a"))).rejects.toBe(thrown);
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 2]);
   });
 
@@ -123,7 +127,7 @@ onEveryEngine("withQStash", (f) => {
     const statuses = [(await route(new Request(ROUTE_URL), {})).status];
     expect(name).not.toHaveBeenCalled();
     for (const query of ["?job=a", "?job=b", "?job=a", ""])
-      statuses.push((await route(await message("m", { url: ROUTE_URL + query }), {})).status);
+      statuses.push((await route(await signedRequest("m", { url: ROUTE_URL + query }), {})).status);
     expect(statuses).toEqual([401, 200, 200, 200, 400]);
     expect(jobs).toEqual(["a", "b"]);
   });
@@ -142,7 +146,7 @@ onEveryEngine("withQStash", (f) => {
     const post = async (request: Request, STORE: Store) =>
       (await route(request, { ...env, STORE }, { waitUntil() {} })).status;
     expect([await post(new Request(ROUTE_URL), first), seen]).toEqual([401, []]);
-    for (const store of [first, first, second]) expect(await post(await message("a"), store)).toBe(200);
+    for (const store of [first, first, second]) expect(await post(await signedRequest("a"), store)).toBe(200);
     expect([handler.mock.calls.length, seen.length]).toEqual([2, 3]);
     expect((await createCron({ store: second }).status()).jobs).toMatchObject([{ job: "report" }]);
   });
@@ -169,7 +173,7 @@ onEveryEngine("withQStash", (f) => {
     const store = () => {
       throw error;
     };
-    await expect(withQStash("report", handler, { store })(await message("a"))).rejects.toBe(error);
+    await expect(withQStash("report", handler, { store })(await signedRequest("a"))).rejects.toBe(error);
     expect(handler).not.toHaveBeenCalled();
   });
 
@@ -205,7 +209,9 @@ onEveryEngine("withQStash", (f) => {
       expect(await first).toBe(200);
     }
     async function retryAfter(route: Route, id: string, retried: number | string = 0): Promise<number> {
-      const response = await route(await message(id, { headers: { "upstash-retried": String(retried) } }));
+      const response = await route(
+        await signedRequest(id, { headers: { "upstash-retried": String(retried) } }),
+      );
       return response.status === 503 ? Number(response.headers.get("retry-after")) : 0;
     }
 
@@ -265,9 +271,13 @@ onEveryEngine("withQStash", (f) => {
             await next();
           })
           .post("/api/report", route);
-        expect((await app.fetch(await message("a", { claims: { body: "" } }))).status).toBe(401);
-        expect(await (await app.fetch(await message("a", { body: '{ "to": "Zoë" }' }))).text()).toBe("a Zoë");
-        expect(await (await app.fetch(await message("a"))).json()).toMatchObject({ outcome: "skipped" });
+        expect((await app.fetch(await signedRequest("a", { claims: { body: "" } }))).status).toBe(401);
+        expect(await (await app.fetch(await signedRequest("a", { body: '{ "to": "Zoë" }' }))).text()).toBe(
+          "a Zoë",
+        );
+        expect(await (await app.fetch(await signedRequest("a"))).json()).toMatchObject({
+          outcome: "skipped",
+        });
         expect(handler).toHaveBeenCalledOnce();
       },
     );
@@ -283,14 +293,16 @@ onEveryEngine("withQStash", (f) => {
         });
         const app = new Hono().use(wrapped).post("/api/report", respond);
         for (const status of [500, 404, 201, 200])
-          expect((await app.fetch(await message("a"))).status).toBe(status);
+          expect((await app.fetch(await signedRequest("a"))).status).toBe(status);
       },
     );
 
     it("passes the context to a store function", async () => {
       const STORE = memoryStore();
       const handler = withQStash<Context>("report", vi.fn(), { store: (c) => c.env.STORE });
-      const response = await new Hono().post("/api/report", handler).fetch(await message("a"), { STORE });
+      const response = await new Hono()
+        .post("/api/report", handler)
+        .fetch(await signedRequest("a"), { STORE });
       expect(response.status).toBe(200);
       expect((await createCron({ store: STORE }).status()).jobs).toMatchObject([{ job: "report" }]);
     });
@@ -298,7 +310,7 @@ onEveryEngine("withQStash", (f) => {
     it("uses a Worker's env and waitUntil", async () => {
       vi.unstubAllEnvs();
       const ctx = { waitUntil: vi.fn(), passThroughOnException() {}, props: {} };
-      const response = await new Hono().post("/api/report", route).fetch(await message("a"), env, ctx);
+      const response = await new Hono().post("/api/report", route).fetch(await signedRequest("a"), env, ctx);
       expect(await response.text()).toBe("a Zoë");
       expect(ctx.waitUntil).toHaveBeenCalled();
     });
@@ -306,7 +318,7 @@ onEveryEngine("withQStash", (f) => {
 
   it("throws a descriptive error if the body was already read or the argument isn't a Request", async () => {
     const route = withQStash("report", vi.fn());
-    const request = await message("a");
+    const request = await signedRequest("a");
     await request.text();
     await expect(route(request)).rejects.toThrow("already read");
     await expect(route({ headers: {} } as never)).rejects.toThrow("needs a Request");

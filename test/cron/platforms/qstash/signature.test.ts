@@ -2,7 +2,7 @@ import { Receiver } from "@upstash/qstash";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type QStashOptions, withQStash } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { BODY, digestOf, KEYS, type MessageOptions, message, ROUTE_URL } from "./message.ts";
+import { BODY, digestOf, KEYS, type MessageOptions, ROUTE_URL, signedRequest } from "./message.ts";
 
 const NOW_S = 1_800_000_000;
 const CRON_SECRET = "0123456789abcdef";
@@ -69,35 +69,37 @@ it.each<[string, MessageOptions, boolean]>([
   ["an empty signature", { headers: { "upstash-signature": "" } }, false],
   ["a malformed signature", { headers: { "upstash-signature": "a.b.c" } }, false],
 ])("withQStash and QStash's Receiver agree on whether to accept %s", async (_, options, expected) => {
-  const request = await message("msg_1", options);
+  const request = await signedRequest("msg_1", options);
   expect([await receiverAccepts(request), await isAccepted(request)]).toEqual([expected, expected]);
 });
 
 it("withQStash rejects a token that is unsigned, has no expiry, or uses a different algorithm", async () => {
-  const [, payload] = (await message("msg_1")).headers.get("upstash-signature")?.split(".") ?? [];
+  const [, payload] = (await signedRequest("msg_1")).headers.get("upstash-signature")?.split(".") ?? [];
   const unsigned = `${Buffer.from('{"alg":"none"}').toString("base64url")}.${payload}.`;
   const flaws = [
     { headers: { "upstash-signature": unsigned } },
     { claims: { exp: undefined } },
     { alg: "HS512" },
   ];
-  for (const flaw of flaws) expect(await isAccepted(await message("msg_1", flaw))).toBe(false);
+  for (const flaw of flaws) expect(await isAccepted(await signedRequest("msg_1", flaw))).toBe(false);
 });
 
 it("withQStash ignores the signed URL's origin and query encoding unless the url option is set", async () => {
   const url = `${ROUTE_URL}?task=a%20b`;
-  const proxied = (to: string) => message("msg_1", { url: to, ...signedFor(url) });
+  const proxied = (to: string) => signedRequest("msg_1", { url: to, ...signedFor(url) });
   expect(await isAccepted(await proxied("http://localhost:3000/api/report?task=a+b"))).toBe(true);
   expect(await isAccepted(await proxied("http://localhost:3000/rewritten"))).toBe(false);
   expect(await isAccepted(await proxied("http://localhost:3000/rewritten"), { url })).toBe(true);
-  expect(await isAccepted(await message("msg_1"), { url: "https://other.example/api/report" })).toBe(false);
+  expect(await isAccepted(await signedRequest("msg_1"), { url: "https://other.example/api/report" })).toBe(
+    false,
+  );
 });
 
 it("withQStash accepts CRON_SECRET as a bearer token, and rejects all requests if no secret or key is set", async () => {
   const bearer = (token: string) => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${token}` } });
   expect([await isAccepted(bearer(CRON_SECRET)), await isAccepted(bearer("wrong"))]).toEqual([true, false]);
   for (const name of Object.keys(ENV)) vi.stubEnv(name, "");
-  for (const request of [bearer(""), bearer("undefined"), await message("msg_1")])
+  for (const request of [bearer(""), bearer("undefined"), await signedRequest("msg_1")])
     expect(await isAccepted(request)).toBe(false);
   expect(logged.join()).toContain("QSTASH_CURRENT_SIGNING_KEY");
 });
@@ -109,7 +111,7 @@ it.each<[MessageOptions, string]>([
   [signedFor("https://app.example/api/rewritten?token=private"), "rewrite"],
   [{ claims: { body: "" } }, "body"],
 ])("withQStash logs the reason, but no secrets, when it rejects a message with %j", async (flaw, reason) => {
-  await isAccepted(await message("msg_1", { url: `${ROUTE_URL}?token=private`, ...flaw }));
+  await isAccepted(await signedRequest("msg_1", { url: `${ROUTE_URL}?token=private`, ...flaw }));
   expect(logged.join()).toContain(reason);
   expect(logged.join()).not.toMatch(/sig_|private|eyJ/);
 });
@@ -125,7 +127,7 @@ it.each([
   async (flag, key, isDev) => {
     vi.stubEnv("QSTASH_DEV", flag);
     for (const name of Object.keys(KEYS)) vi.stubEnv(name, key);
-    expect(await isAccepted(await message("msg_1"))).toBe(false);
+    expect(await isAccepted(await signedRequest("msg_1"))).toBe(false);
     expect(logged.join()).toContain(isDev ? "development server" : "Upstash console");
     expect(logged.join()).not.toContain("sig_");
   },
@@ -133,5 +135,5 @@ it.each([
 
 it("withQStash accepts the configured signing keys if QSTASH_DEV is true", async () => {
   vi.stubEnv("QSTASH_DEV", "true");
-  expect(await isAccepted(await message("msg_1"))).toBe(true);
+  expect(await isAccepted(await signedRequest("msg_1"))).toBe(true);
 });

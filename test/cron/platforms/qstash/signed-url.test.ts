@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type QStashOptions, withQStash } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { KEYS, message } from "./message.ts";
+import { KEYS, signedRequest } from "./message.ts";
 
 const ORIGIN = "https://app.example";
 
@@ -14,7 +14,7 @@ afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
 /** A message that QStash sent to `signed`, and that the route sees at `seen`. */
 const delivered = (signed: string, seen: string): Promise<Request> =>
-  message("msg_1", { url: `http://localhost${seen}`, claims: { sub: ORIGIN + signed } });
+  signedRequest("msg_1", { url: `http://localhost${seen}`, claims: { sub: ORIGIN + signed } });
 
 /** Returns the status, followed by the job and occurrence if the handler ran. */
 async function send(signed: string, seen: string, options: QStashOptions = {}): Promise<unknown[]> {

@@ -4,7 +4,7 @@ import { DAY_MS, HOUR_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { gate } from "../../../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient } from "../../client.ts";
-import { goTo } from "../../schedule/time.ts";
+import { sleepUntil } from "../../schedule/time.ts";
 
 // Tests one route that runs multiple tasks as separate jobs.
 
@@ -33,7 +33,7 @@ onEveryEngine("a cron route that gets its job name from a function", (f) => {
     namespace = f.name();
     for (const level of ["info", "warn", "error"] as const)
       vi.spyOn(console, level).mockImplementation(() => {});
-    await goTo(Math.ceil(Date.now() / DAY_MS) * DAY_MS);
+    await sleepUntil(Math.ceil(Date.now() / DAY_MS) * DAY_MS);
   });
   afterEach(() => {
     vi.restoreAllMocks();
@@ -68,7 +68,7 @@ onEveryEngine("a cron route that gets its job name from a function", (f) => {
     await route(delivery("?task=backup", NIGHTLY));
     await route(delivery("?task=sync", HOURLY));
     await route(delivery("?task=sync"));
-    await goTo(Date.now() + 3 * HOUR_MS);
+    await sleepUntil(Date.now() + 3 * HOUR_MS);
     expect(await jobs()).toEqual({ backup: `succeeded ${NIGHTLY}`, sync: `missed ${HOURLY}` });
   });
 

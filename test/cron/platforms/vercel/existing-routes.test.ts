@@ -4,8 +4,8 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { answerFor, vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { cronClient, fails } from "../../client.ts";
-import { goTo } from "../../schedule/time.ts";
+import { cronClient, throwing } from "../../client.ts";
+import { sleepUntil } from "../../schedule/time.ts";
 
 // Tests wrapping an app's existing cron routes. node-routes.apps.test.ts covers `(req, res)` routes.
 
@@ -25,7 +25,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
   const stateOf = async (job: string) => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
   beforeEach(async () => {
     for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
-    await goTo(Math.ceil(Date.now() / DAY_MS) * DAY_MS);
+    await sleepUntil(Math.ceil(Date.now() / DAY_MS) * DAY_MS);
   });
   afterEach(() => {
     vi.restoreAllMocks();
@@ -84,7 +84,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     });
 
     it("lets the handler run for longer than five minutes", async () => {
-      const slow = () => goTo(Date.now() + 13 * MINUTE_MS).then(() => new Response("done"));
+      const slow = () => sleepUntil(Date.now() + 13 * MINUTE_MS).then(() => new Response("done"));
       const job = f.name();
       expect(await (await wrap(job, slow, options())(delivery())).text()).toBe("done");
       expect(await stateOf(job)).toBe("succeeded");
@@ -143,7 +143,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
   });
 
   it("rethrows the handler's error and records a failed run after one attempt", async () => {
-    const [job, handler] = [f.name(), vi.fn(fails("no rows"))];
+    const [job, handler] = [f.name(), vi.fn(throwing("no rows"))];
     await expect(withVercelCron(job, handler, options())(delivery())).rejects.toThrow("no rows");
     expect([await stateOf(job), handler.mock.calls.length]).toEqual(["failed", 1]);
   });
@@ -171,7 +171,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     const fn = vi.fn();
     const route = vercelCron(f.name(), fn, options());
     await route(delivery());
-    await goTo(Date.now() + 6 * HOUR_MS);
+    await sleepUntil(Date.now() + 6 * HOUR_MS);
     const refused = await route(delivery());
     expect([refused.status, await refused.text()]).toEqual([
       409,
@@ -186,11 +186,11 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     const route = vercelCron(f.name(), fn, options());
     const backup = { "x-vercel-schedule-name": "nightly", "x-vercel-schedule-expression": NIGHTLY };
     await route(delivery({ ...backup, "x-vercel-schedule-scheduled-at": new Date().toISOString() }));
-    await goTo(Date.now() + 30 * MINUTE_MS);
+    await sleepUntil(Date.now() + 30 * MINUTE_MS);
     expect((await route(delivery(backup))).status).toBe(200);
     expect(fn).toHaveBeenCalledOnce();
     // Vercel skips the next night.
-    await goTo(Date.now() + DAY_MS);
+    await sleepUntil(Date.now() + DAY_MS);
     await route(delivery(backup));
     expect(fn).toHaveBeenCalledTimes(2);
   });

@@ -3,8 +3,8 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
 import { current, releases, type Version } from "../../../support/mixed-versions.ts";
-import { completes, leavesNothingBroken, nameOf } from "./interruptions.ts";
-import { beginAsk, JOB_COMMANDS, newTasks, type StoppedCommand, TASK_COMMANDS } from "./requests.ts";
+import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruptions.ts";
+import { beginRequest, JOB_COMMANDS, type StoppedCommand, TASK_COMMANDS, taskFactories } from "./requests.ts";
 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
 vi.setConfig({ testTimeout: 60_000 });
@@ -12,35 +12,35 @@ vi.setConfig({ testTimeout: 60_000 });
 onRealEngine("a cron or once script interrupted at any command", (f) => {
   const client = () => storeCommands(restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
   const callers = () => ({ stopped: client(), later: client(), current: true });
-  const { newJob, newKey } = newTasks(f);
+  const { newJob, newKey } = taskFactories(f);
 
   it.each(JOB_COMMANDS)(
     "$what: a retry gives the same reply and stored state as an uninterrupted script (job)",
-    (given) => completes(f, client(), given, newJob),
+    (given) => expectRetryCompletes(f, client(), given, newJob),
   );
   it.each(TASK_COMMANDS)(
     "$what: a retry gives the same reply and stored state as an uninterrupted script (once)",
-    (given) => completes(f, client(), given, newKey),
+    (given) => expectRetryCompletes(f, client(), given, newKey),
   );
   it.each(JOB_COMMANDS)(
     "$what: the next caller finds consistent state if the client dies without retrying (job)",
-    (given) => leavesNothingBroken(f, callers(), given, newJob),
+    (given) => expectConsistentState(f, callers(), given, newJob),
   );
   it.each(TASK_COMMANDS)(
     "$what: the next caller finds consistent state if the client dies without retrying (once)",
-    (given) => leavesNothingBroken(f, callers(), given, newKey),
+    (given) => expectConsistentState(f, callers(), given, newKey),
   );
 
   it("an oversized job history is trimmed to 200 runs over several deliveries", async () => {
     const task = newJob();
     const commands = client();
-    await commands.begin(beginAsk(task, 10), {});
+    await commands.begin(beginRequest(task, 10), {});
     const [order = "", runs = ""] = ["order", "runs"].map((key) => `holdfast:{cron:${nameOf(task)}}:${key}`);
     const ids = Array.from({ length: 500 }, (_, i) => `old-${i}`);
     await f.gateway.command("ZADD", order, ...ids.flatMap((id) => ["1", id]));
     await f.gateway.command("HSET", runs, ...ids.flatMap((id) => [id, "skipped:running 1 0 1 1 - {}"]));
     for (const left of [403, 304, 205, 200, 200]) {
-      await commands.begin(beginAsk(task, 0, { held: true, id: `call-${left}` }), {});
+      await commands.begin(beginRequest(task, 0, { held: true, id: `call-${left}` }), {});
       expect([await f.gateway.command("ZCARD", order), await f.gateway.command("HLEN", runs)]).toEqual([
         left,
         left,
@@ -52,7 +52,7 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
 onRealEngine(
   "a cron or once script interrupted in one Holdfast version and followed by another version",
   (f) => {
-    const { newJob, newKey } = newTasks(f);
+    const { newJob, newKey } = taskFactories(f);
     const commandsOf = ({ core, cron }: Version) =>
       cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
 
@@ -66,11 +66,11 @@ onRealEngine(
           // Released versions create the record if it's missing, and set its TTL last.
           const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
           it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
-            leavesNothingBroken(f, callers(), given, newJob),
+            expectConsistentState(f, callers(), given, newJob),
           );
           it.each(TASK_COMMANDS.filter(own))(
             "$what: the next caller finds consistent state (once)",
-            (given) => leavesNothingBroken(f, callers(), given, newKey),
+            (given) => expectConsistentState(f, callers(), given, newKey),
           );
         });
   },

@@ -1,16 +1,16 @@
 import { expect, it } from "vitest";
 import { allJobs, cronClient } from "../../../cron/client.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
-import { MOST_CALLS } from "./interruptions.ts";
+import { MAX_CALLS } from "./interruptions.ts";
 
 const HOUR_MS = 3_600_000;
 
-onRealEngine(`the limit of ${MOST_CALLS} Redis commands per cron script`, (f) => {
-  /** From now on, stops any script that exceeds `MOST_CALLS` commands. */
+onRealEngine(`the limit of ${MAX_CALLS} Redis commands per cron script`, (f) => {
+  /** From now on, stops any script that exceeds `MAX_CALLS` commands. */
   const limitScripts = () =>
     f.gateway.faults.inject({
       action: "stop-script",
-      afterCalls: MOST_CALLS,
+      afterCalls: MAX_CALLS,
       times: Number.POSITIVE_INFINITY,
     });
 

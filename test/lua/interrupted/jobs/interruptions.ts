@@ -1,22 +1,22 @@
 import { expect } from "vitest";
 import type { CronCommands, Task } from "../../../../packages/sdk/cron/index.ts";
 import type { Fixture } from "../../../support/fixture.ts";
-import { beginAsk, finishAsk, OCCURRENCE, type StoppedCommand } from "./requests.ts";
+import { beginRequest, finishRequest, OCCURRENCE, type StoppedCommand } from "./requests.ts";
 
 /** The command limit per script, regardless of data size. */
-export const MOST_CALLS = 60;
+export const MAX_CALLS = 60;
 /** A fencing token higher than all the others. */
-const LATER = 1000;
+const LATER_FENCE = 1000;
 
-export type NewTask = () => Task;
+export type TaskFactory = () => Task;
 
 /** Stops the script after each of its commands, each time with a new task. */
-async function atEachPoint(
+async function forEachStopPoint(
   f: Fixture,
   commands: CronCommands,
   { before, command }: StoppedCommand,
-  newTask: NewTask,
-  then: (task: Task, afterCalls: number) => Promise<void>,
+  newTask: TaskFactory,
+  afterStop: (task: Task, afterCalls: number) => Promise<void>,
 ): Promise<void> {
   for (let afterCalls = 0; ; afterCalls++) {
     const task = newTask();
@@ -30,24 +30,31 @@ async function atEachPoint(
     if (!f.gateway.faults.lastScript?.stopped) {
       expect(outcome).not.toBeInstanceOf(Error);
       expect(afterCalls).toBeGreaterThan(2);
-      expect(afterCalls).toBeLessThanOrEqual(MOST_CALLS);
+      expect(afterCalls).toBeLessThanOrEqual(MAX_CALLS);
       return;
     }
     expect(outcome, `after ${afterCalls} calls`).toBeInstanceOf(Error);
-    await then(task, afterCalls);
+    await afterStop(task, afterCalls);
   }
 }
 
 /** Checks that a retry has the same effect and response as an uninterrupted request. */
-export async function completes(f: Fixture, commands: CronCommands, given: StoppedCommand, newTask: NewTask) {
-  const whole = newTask();
-  await given.before?.(commands, whole);
-  const reply = timeless(await given.command(commands, whole));
-  const stored = await storedOf(f, whole);
+export async function expectRetryCompletes(
+  f: Fixture,
+  commands: CronCommands,
+  testCase: StoppedCommand,
+  newTask: TaskFactory,
+) {
+  const baselineTask = newTask();
+  await testCase.before?.(commands, baselineTask);
+  const reply = maskTimestamps(await testCase.command(commands, baselineTask));
+  const stored = await readStoredState(f, baselineTask);
   expect(Object.keys(stored).length).toBeGreaterThan(0);
-  await atEachPoint(f, commands, given, newTask, async (task, afterCalls) => {
-    expect(timeless(await given.command(commands, task)), `after ${afterCalls} calls`).toEqual(reply);
-    expect(await storedOf(f, task), `after ${afterCalls} calls`).toEqual(stored);
+  await forEachStopPoint(f, commands, testCase, newTask, async (task, afterCalls) => {
+    expect(maskTimestamps(await testCase.command(commands, task)), `after ${afterCalls} calls`).toEqual(
+      reply,
+    );
+    expect(await readStoredState(f, task), `after ${afterCalls} calls`).toEqual(stored);
   });
 }
 
@@ -60,50 +67,50 @@ export interface Callers {
 }
 
 /** Checks that a finished task stays recorded, an unfinished one runs under a later lease, and the history agrees. */
-export async function leavesNothingBroken(
+export async function expectConsistentState(
   f: Fixture,
   { stopped, later, current }: Callers,
-  given: StoppedCommand,
-  newTask: NewTask,
+  testCase: StoppedCommand,
+  newTask: TaskFactory,
 ): Promise<void> {
-  await atEachPoint(f, stopped, given, newTask, async (task, afterCalls) => {
-    const at = `after ${afterCalls} calls`;
-    if (current) await expectLifetimes(f, task, at);
+  await forEachStopPoint(f, stopped, testCase, newTask, async (task, afterCalls) => {
+    const label = `after ${afterCalls} calls`;
+    if (current) await expectKeysHaveTtl(f, task, label);
     const { records } = await later.look({ tasks: [task], results: true }, {});
     const [record] = records;
-    const done = record?.state === "succeeded";
-    const listed = "job" in task && !given.unlisted && current;
-    const successes = async () => (await runsOf(later, task)).filter((state) => state === "succeeded");
-    if (listed) expect(await successes(), at).toHaveLength(done ? 1 : 0);
+    const hasSucceeded = record?.state === "succeeded";
+    const isListed = "job" in task && !testCase.unlisted && current;
+    const successes = async () => (await runStatesOf(later, task)).filter((state) => state === "succeeded");
+    if (isListed) expect(await successes(), label).toHaveLength(hasSucceeded ? 1 : 0);
 
-    const next = await later.begin(beginAsk(task, LATER), {});
-    if (given.heldByOther) {
-      expect(next.state, at).toBe("too-soon");
+    const next = await later.begin(beginRequest(task, LATER_FENCE), {});
+    if (testCase.heldByOther) {
+      expect(next.state, label).toBe("too-soon");
       return;
     }
-    if (done) expect(next, at).toMatchObject({ state: "succeeded", result: record?.result });
+    if (hasSucceeded) expect(next, label).toMatchObject({ state: "succeeded", result: record?.result });
     else {
-      expect(next.state, at).toBe("began");
-      await later.finish(finishAsk(task, LATER, "succeeded"), {});
+      expect(next.state, label).toBe("began");
+      await later.finish(finishRequest(task, LATER_FENCE, "succeeded"), {});
     }
-    const result = done ? record?.result : `"by ${LATER}"`;
-    expect(await later.begin(beginAsk(task, 2 * LATER), {}), at).toMatchObject({ result });
-    await expectLifetimes(f, task, at);
-    if (!listed) return;
-    expect(await successes(), at).toHaveLength(1);
-    expect(await runsOf(later, task), at).not.toContain("running");
+    const result = hasSucceeded ? record?.result : `"by ${LATER_FENCE}"`;
+    expect(await later.begin(beginRequest(task, 2 * LATER_FENCE), {}), label).toMatchObject({ result });
+    await expectKeysHaveTtl(f, task, label);
+    if (!isListed) return;
+    expect(await successes(), label).toHaveLength(1);
+    expect(await runStatesOf(later, task), label).not.toContain("running");
     // Check the raw history too, for clients that read nothing else.
-    const lines = Object.values(await storedOf(f, task)).flat();
+    const lines = Object.values(await readStoredState(f, task)).flat();
     expect(
       lines.filter((line) => /^running .*"occurrence":"a"/.test(line)),
-      at,
+      label,
     ).toEqual([]);
     const history = await later.history({ job: task.job, limit: 50 }, {});
-    expect(history.lastSucceededAt, at).toBeGreaterThan(0);
+    expect(history.lastSucceededAt, label).toBeGreaterThan(0);
   });
 }
 
-async function runsOf(commands: CronCommands, task: Task): Promise<readonly string[]> {
+async function runStatesOf(commands: CronCommands, task: Task): Promise<readonly string[]> {
   if (!("job" in task)) return [];
   const { runs } = await commands.history({ job: task.job, limit: 50 }, {});
   return runs.filter(({ occurrence }) => occurrence === OCCURRENCE).map(({ state }) => state);
@@ -117,13 +124,13 @@ async function keysOf(f: Fixture, task: Task): Promise<readonly string[]> {
   return (await f.gateway.command("KEYS", `holdfast:{*:${nameOf(task)}}*`)) as string[];
 }
 
-async function expectLifetimes(f: Fixture, task: Task, at: string): Promise<void> {
+async function expectKeysHaveTtl(f: Fixture, task: Task, label: string): Promise<void> {
   for (const key of await keysOf(f, task))
-    expect(await f.gateway.command("PTTL", key), `${key} ${at}`).toBeGreaterThan(0);
+    expect(await f.gateway.command("PTTL", key), `${key} ${label}`).toBeGreaterThan(0);
 }
 
 /** Everything stored about the task and its job, with timestamps masked. */
-async function storedOf(f: Fixture, task: Task): Promise<Record<string, readonly string[]>> {
+async function readStoredState(f: Fixture, task: Task): Promise<Record<string, readonly string[]>> {
   const stored: [string, readonly string[]][] = [];
   for (const key of [...(await keysOf(f, task))].sort()) {
     const command = key.endsWith(":order") ? ["ZRANGE", key, "0", "-1"] : ["HGETALL", key];
@@ -131,17 +138,17 @@ async function storedOf(f: Fixture, task: Task): Promise<Record<string, readonly
     const pairs = key.endsWith(":order")
       ? values
       : values.flatMap((_, i) => (i % 2 ? [] : [`${values[i]} ${values[i + 1]}`]));
-    stored.push([key.replace(nameOf(task), ""), timeless(pairs.sort()) as string[]]);
+    stored.push([key.replace(nameOf(task), ""), maskTimestamps(pairs.sort()) as string[]]);
   }
   return Object.fromEntries(stored);
 }
 
-const SCHEDULED = String(Date.UTC(2026, 0, 1));
+const SCHEDULED_TIME = String(Date.UTC(2026, 0, 1));
 
 /** Replaces every time except the scheduled time with 1. */
-function timeless(value: unknown): unknown {
+function maskTimestamps(value: unknown): unknown {
   const text = JSON.stringify(value)
     .replace(/"retryAfterMs":\d+/, '"retryAfterMs":1')
-    .replace(/\b1[789]\d{11}\b/g, (time) => (time === SCHEDULED ? time : "1"));
+    .replace(/\b1[789]\d{11}\b/g, (time) => (time === SCHEDULED_TIME ? time : "1"));
   return JSON.parse(text);
 }

@@ -6,7 +6,7 @@ import {
   withdrawJobStartScript,
 } from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import type { Run } from "../../../../packages/sdk/cron/index.ts";
-import { BEGIN, cronClient, fails, running } from "../../../cron/client.ts";
+import { cronClient, isBeginRequest, runsScript, throwing } from "../../../cron/client.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 const occurrence = "first";
@@ -28,7 +28,7 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
     for (let afterCalls = 0; ; afterCalls++) {
       const job = f.name();
       const when = ({ commands }: { commands: readonly (readonly string[])[] }) =>
-        running(script)(commands, 0) && commands.flat().includes(`holdfast:{cron:${job}}:job`);
+        runsScript(script)(commands, 0) && commands.flat().includes(`holdfast:{cron:${job}}:job`);
       await scene(job, () => void f.gateway.faults.inject({ action: "stop-script", afterCalls, when }));
       await expectLifetimes(job);
       if (!f.gateway.faults.lastScript?.stopped) return expect(afterCalls).toBeGreaterThanOrEqual(5);
@@ -47,11 +47,11 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
     let isDead = false;
     const diesAfterScript = (commands: readonly (readonly string[])[]) => {
       const wasDead = isDead;
-      isDead ||= running(script)(commands, 0);
+      isDead ||= runsScript(script)(commands, 0);
       return wasDead;
     };
     network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: diesAfterScript });
-    network.fail({ action: "drop-reply", when: running(script) });
+    network.fail({ action: "drop-reply", when: runsScript(script) });
     stop();
     const fn = vi.fn(() => "first");
     cron.run({ job, occurrence, graceMs: 0 }, fn).catch(() => {});
@@ -64,7 +64,7 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
     it.each(ATTEMPTS)("retrying the script completes %s", async (_, attempt) => {
       const { cron } = await warmClient();
       await atEachPoint(script, async (job, stop) => {
-        if (attempt === 2) await cron.run({ job, occurrence }, fails("declined")).catch(() => {});
+        if (attempt === 2) await cron.run({ job, occurrence }, throwing("declined")).catch(() => {});
         stop();
         const result = { attempt, interrupted: false };
         expect(await cron.run({ job, occurrence }, describeRun)).toMatchObject({
@@ -100,7 +100,7 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
     /** Starts an attempt and aborts before the response arrives. */
     async function loseStart(job: string) {
       const giveUp = new AbortController();
-      network.fail({ action: "delay-reply", delayMs: 5000, when: BEGIN });
+      network.fail({ action: "delay-reply", delayMs: 5000, when: isBeginRequest });
       const run = cron.run({ job, occurrence, signal: giveUp.signal }, () => expect.unreachable());
       await vi.waitFor(
         async () => expect(await cron.look(job, occurrence)).toMatchObject({ state: "running" }),
@@ -112,7 +112,7 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
     }
     await loseStart(f.name());
     await atEachPoint(withdrawJobStartScript, async (job, stop) => {
-      if (attempt === 2) await cron.run({ job, occurrence }, fails("declined")).catch(() => {});
+      if (attempt === 2) await cron.run({ job, occurrence }, throwing("declined")).catch(() => {});
       stop();
       await loseStart(job);
       const result = { attempt, interrupted: false };

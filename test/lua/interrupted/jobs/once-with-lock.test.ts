@@ -7,7 +7,7 @@ import {
   forgetScript,
   withdrawStartScript,
 } from "../../../../packages/sdk/once/commands/scripts.generated.ts";
-import { cronClient, fails, running } from "../../../cron/client.ts";
+import { cronClient, runsScript, throwing } from "../../../cron/client.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 const describeRun = ({ attempt, interrupted }: OnceRun) => ({ attempt, interrupted });
@@ -28,7 +28,7 @@ onRealEngine("a once script interrupted at any command", (f) => {
     for (let afterCalls = 0; ; afterCalls++) {
       const key = f.name();
       const when = ({ commands }: { commands: readonly (readonly string[])[] }) =>
-        running(script)(commands, 0) && commands.flat().includes(`holdfast:{once:${key}}:task`);
+        runsScript(script)(commands, 0) && commands.flat().includes(`holdfast:{once:${key}}:task`);
       await scene(key, () => void f.gateway.faults.inject({ action: "stop-script", afterCalls, when }));
       await expectLifetimes(key);
       if (!f.gateway.faults.lastScript?.stopped) return expect(afterCalls).toBeGreaterThanOrEqual(minPoints);
@@ -47,7 +47,7 @@ onRealEngine("a once script interrupted at any command", (f) => {
     let isDead = false;
     const diesAfterScript = (commands: readonly (readonly string[])[]) => {
       const wasDead = isDead;
-      isDead ||= running(script)(commands, 0);
+      isDead ||= runsScript(script)(commands, 0);
       return wasDead;
     };
     network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: diesAfterScript });
@@ -69,7 +69,7 @@ onRealEngine("a once script interrupted at any command", (f) => {
     ])("retrying the script completes %s", (__, attempt) =>
       atEachPoint(script, async (key, stop) => {
         const { once } = await warmClient();
-        if (attempt === 2) await once(key, fails("declined")).catch(() => {});
+        if (attempt === 2) await once(key, throwing("declined")).catch(() => {});
         stop();
         const result = { attempt, interrupted: false };
         expect(await once(key, describeRun)).toMatchObject({ outcome: "ran", result, recorded: true });
@@ -141,7 +141,7 @@ onRealEngine("a once script interrupted at any command", (f) => {
       }
       await once(f.name(), () => "loads the scripts");
       await loseStart(f.name());
-      if (attempt === 2) await once(key, fails("declined")).catch(() => {});
+      if (attempt === 2) await once(key, throwing("declined")).catch(() => {});
       stop();
       await loseStart(key);
       expect((await once(key, describeRun)).result).toEqual({ attempt, interrupted: false });

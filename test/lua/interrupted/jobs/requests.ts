@@ -3,17 +3,17 @@ import type { Fixture } from "../../../support/fixture.ts";
 
 export const OCCURRENCE = "a";
 const LIMITS = { lockAtMostForMs: 60_000, keepForMs: 600_000 };
-const WHO = { host: "worker-1", metadata: { region: "fra" } };
+const CALLER_INFO = { host: "worker-1", metadata: { region: "fra" } };
 
 /** Tasks that no other test uses. */
-export function newTasks(f: Fixture): { newJob: () => Task; newKey: () => Task } {
+export function taskFactories(f: Fixture): { newJob: () => Task; newKey: () => Task } {
   return {
     newJob: () => ({ job: f.name(), occurrence: OCCURRENCE }),
     newKey: () => ({ once: f.name() }),
   };
 }
 
-export function beginAsk(task: Task, fence: number, more: Partial<BeginAsk> = {}): BeginAsk {
+export function beginRequest(task: Task, fence: number, overrides: Partial<BeginAsk> = {}): BeginAsk {
   return {
     task,
     fence,
@@ -25,16 +25,16 @@ export function beginAsk(task: Task, fence: number, more: Partial<BeginAsk> = {}
     scheduledAt: null,
     schedule: "job" in task ? "0 * * * *" : null,
     timeZone: "job" in task ? "UTC" : null,
-    ...WHO,
+    ...CALLER_INFO,
     fingerprint: "",
     id: `call-${fence}`,
     held: false,
     ends: { running: true, busy: true },
-    ...more,
+    ...overrides,
   };
 }
 
-export function finishAsk(task: Task, fence: number, state: FinishAsk["state"]): FinishAsk {
+export function finishRequest(task: Task, fence: number, state: FinishAsk["state"]): FinishAsk {
   return {
     task,
     fence,
@@ -44,7 +44,7 @@ export function finishAsk(task: Task, fence: number, state: FinishAsk["state"]):
     remembered: true,
     error: state === "failed" ? `Error: "${fence}"` : null,
     ...LIMITS,
-    ...WHO,
+    ...CALLER_INFO,
   };
 }
 
@@ -60,19 +60,19 @@ export interface StoppedCommand {
 }
 
 const begin =
-  (fence: number, more?: Partial<BeginAsk>): StoppedCommand["command"] =>
+  (fence: number, overrides?: Partial<BeginAsk>): StoppedCommand["command"] =>
   (commands, task) =>
-    commands.begin(beginAsk(task, fence, more), {});
+    commands.begin(beginRequest(task, fence, overrides), {});
 const finish =
   (fence: number, state: FinishAsk["state"]): StoppedCommand["command"] =>
   (commands, task) =>
-    commands.finish(finishAsk(task, fence, state), {});
-const after =
+    commands.finish(finishRequest(task, fence, state), {});
+const sequence =
   (...steps: readonly StoppedCommand["command"][]): StoppedCommand["command"] =>
   async (commands, task) => {
     for (const step of steps) await step(commands, task);
   };
-const other =
+const forOtherOccurrence =
   (step: StoppedCommand["command"]): StoppedCommand["command"] =>
   (commands, task) =>
     step(commands, "job" in task ? { ...task, occurrence: "other" } : task);
@@ -82,13 +82,13 @@ export const TASK_COMMANDS: readonly StoppedCommand[] = [
   { what: "starting the first attempt", command: begin(10) },
   {
     what: "starting an attempt after a failure",
-    before: after(begin(10), finish(10, "failed")),
+    before: sequence(begin(10), finish(10, "failed")),
     command: begin(20),
   },
   { what: "starting an attempt after a crash", before: begin(10), command: begin(20) },
   {
     what: "a duplicate start after a success",
-    before: after(begin(10), finish(10, "succeeded")),
+    before: sequence(begin(10), finish(10, "succeeded")),
     command: begin(20),
   },
   { what: "recording a success", before: begin(10), command: finish(10, "succeeded") },
@@ -99,7 +99,7 @@ export const TASK_COMMANDS: readonly StoppedCommand[] = [
   { what: "withdrawing a start that never arrived", command: finish(10, "withdrawn") },
   {
     what: "withdrawing a second attempt",
-    before: after(begin(10), finish(10, "failed"), begin(20)),
+    before: sequence(begin(10), finish(10, "failed"), begin(20)),
     command: finish(20, "withdrawn"),
   },
   {
@@ -109,18 +109,30 @@ export const TASK_COMMANDS: readonly StoppedCommand[] = [
   },
 ];
 
-const HOLD = { lockAtLeastForMs: 50_000, scheduledAt: Date.UTC(2026, 0, 1) };
+const MIN_HOLD_OPTIONS = { lockAtLeastForMs: 50_000, scheduledAt: Date.UTC(2026, 0, 1) };
 
 /** Adds the job-only cases: holds, histories, and skipped deliveries. */
 export const JOB_COMMANDS: readonly StoppedCommand[] = [
   ...TASK_COMMANDS,
-  { what: "starting a run with lockAtLeastForMs", before: other(begin(5)), command: begin(10, HOLD) },
-  { what: "withdrawing a lockAtLeastForMs start", before: begin(10, HOLD), command: finish(10, "withdrawn") },
+  {
+    what: "starting a run with lockAtLeastForMs",
+    before: forOtherOccurrence(begin(5)),
+    command: begin(10, MIN_HOLD_OPTIONS),
+  },
+  {
+    what: "withdrawing a lockAtLeastForMs start",
+    before: begin(10, MIN_HOLD_OPTIONS),
+    command: finish(10, "withdrawn"),
+  },
   { what: "a duplicate delivery during a run", before: begin(10), command: begin(0, { held: true }) },
-  { what: "a delivery while another occurrence runs", before: other(begin(10)), command: begin(0) },
+  {
+    what: "a delivery while another occurrence runs",
+    before: forOtherOccurrence(begin(10)),
+    command: begin(0),
+  },
   {
     what: "a delivery after the last attempt",
-    before: after(begin(10), finish(10, "failed")),
+    before: sequence(begin(10), finish(10, "failed")),
     command: begin(20, { attempts: 1 }),
   },
   {
@@ -130,7 +142,10 @@ export const JOB_COMMANDS: readonly StoppedCommand[] = [
   },
   {
     what: "a delivery too soon after another occurrence",
-    before: after(other(begin(10, HOLD)), other(finish(10, "succeeded"))),
+    before: sequence(
+      forOtherOccurrence(begin(10, MIN_HOLD_OPTIONS)),
+      forOtherOccurrence(finish(10, "succeeded")),
+    ),
     command: begin(20),
     heldByOther: true,
   },

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
-import { MINUTE_MS, type Scene, sleep } from "../fixture.ts";
-import { DELAY_MS, HELD_MS, type Period, type Subject, WAITED_MS } from "./model.ts";
+import { type AlertsFixture, MINUTE_MS, sleep } from "../fixture.ts";
+import { type AlertSubject, DELAY_MS, HOLD_THRESHOLD_MS, type Period, WAIT_THRESHOLD_MS } from "./model.ts";
 
 export type Kind = "mutex" | "semaphore" | "readwrite";
 
@@ -10,38 +10,43 @@ export type Kind = "mutex" | "semaphore" | "readwrite";
 const PERMITS = 11;
 
 /** Simulates callers that hold briefly or too long, renew or let the lease expire, give up, or die in the queue. */
-export async function playLock(scene: Scene, kind: Kind, random: Random, until: number): Promise<Subject[]> {
+export async function simulateLock(
+  fixture: AlertsFixture,
+  kind: Kind,
+  random: Random,
+  until: number,
+): Promise<AlertSubject[]> {
   const name = kind;
   const holds: Period[] = [];
   const waits: Period[] = [];
 
   function acquire(options: { ttlMs: number; renew: boolean; waitMs: number }) {
-    const locks = scene.locks();
+    const locks = fixture.locks();
     if (kind === "mutex") return locks.acquire(name, options);
     if (kind === "semaphore") return locks.semaphore(name, { permits: PERMITS }).acquire(options);
     return locks.readWrite(name)[random.chance(0.2) ? "write" : "read"].acquire(options);
   }
 
   async function useLock(holdMs: number, waitMs: number): Promise<void> {
-    const way = random.pick(["renewed", "released", "expired"] as const);
-    const ttlMs = { renewed: 9 * MINUTE_MS, released: 2 * holdMs, expired: holdMs }[way];
-    const askedAt = Date.now();
-    const lease = await acquire({ ttlMs, renew: way === "renewed", waitMs }).catch((error) => {
+    const behavior = random.pick(["renewed", "released", "expired"] as const);
+    const ttlMs = { renewed: 9 * MINUTE_MS, released: 2 * holdMs, expired: holdMs }[behavior];
+    const requestedAt = Date.now();
+    const lease = await acquire({ ttlMs, renew: behavior === "renewed", waitMs }).catch((error) => {
       if (!hasCode(error, "timeout")) throw error;
     });
     const from = Date.now();
-    waits.push({ from: askedAt, to: from });
+    waits.push({ from: requestedAt, to: from });
     if (!lease) return;
     holds.push({ from, to: from + holdMs });
     await sleep(holdMs);
-    if (way !== "expired") await lease.release();
+    if (behavior !== "expired") await lease.release();
   }
 
   /** Queues a waiter that never opens its stream. */
   async function addDeadWaiter(id: number): Promise<void> {
     const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: `nonce-of-${id}`, forMs: 15 * MINUTE_MS };
     const body = { inQueue, attemptId: `attempt-${id}`, owner: `owner-of-${id}`, ttlMs: 1000 };
-    expect([200, 202]).toContain((await scene.call("POST", `/v1/locks/${name}/acquire`, { body })).status);
+    expect([200, 202]).toContain((await fixture.call("POST", `/v1/locks/${name}/acquire`, { body })).status);
   }
 
   const callers: Promise<void>[] = [];
@@ -56,12 +61,17 @@ export async function playLock(scene: Scene, kind: Kind, random: Random, until: 
   }
   await Promise.all(callers);
   return [
-    toSubject(`held ${name}`, holds, HELD_MS, HELD_MS),
-    toSubject(`waited ${name}`, waits, WAITED_MS, WAITED_MS / 2),
+    toSubject(`held ${name}`, holds, HOLD_THRESHOLD_MS, HOLD_THRESHOLD_MS),
+    toSubject(`waited ${name}`, waits, WAIT_THRESHOLD_MS, WAIT_THRESHOLD_MS / 2),
   ];
 }
 
-function toSubject(name: string, periods: readonly Period[], limitMs: number, keepsOpenMs: number): Subject {
+function toSubject(
+  name: string,
+  periods: readonly Period[],
+  limitMs: number,
+  keepsOpenMs: number,
+): AlertSubject {
   const troubles = periods
     .filter(({ from, to }) => to - from >= keepsOpenMs)
     .map(({ from, to }) => ({

@@ -3,8 +3,8 @@ import { MINUTE_MS } from "../fixture.ts";
 // Models the alerts expected by an observer of every run, hold, and wait, based on docs/guides/service/operations.md.
 // Shares no code with the service.
 
-export const HELD_MS = 20 * MINUTE_MS;
-export const WAITED_MS = 6 * MINUTE_MS;
+export const HOLD_THRESHOLD_MS = 20 * MINUTE_MS;
+export const WAIT_THRESHOLD_MS = 6 * MINUTE_MS;
 
 /** The documented delays, plus two minutes for the next check and contention between instances. */
 export const DELAY_MS = { failure: 3 * MINUTE_MS, job: 17 * MINUTE_MS, lock: 12 * MINUTE_MS } as const;
@@ -17,7 +17,7 @@ export interface Period {
 }
 
 /** A period when something was wrong. */
-export interface Trouble extends Period {
+export interface ProblemPeriod extends Period {
   /** An alert must be open by this time. */
   readonly reportedBy: number;
   /** When this problem starts keeping an earlier alert open. Default: `from`. */
@@ -25,16 +25,16 @@ export interface Trouble extends Period {
 }
 
 /** What an alert is about: a job, a lock's holds, or a lock's waits. */
-export interface Subject {
+export interface AlertSubject {
   readonly name: string;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly ProblemPeriod[];
   /** How long the service may take to recheck this subject. */
   readonly delayMs: number;
   readonly removedAt?: number | undefined;
 }
 
 /** An alert or resolution accepted by the webhook. */
-export interface Received {
+export interface WebhookMessage {
   readonly at: number;
   readonly subject: string;
   readonly id: string;
@@ -42,25 +42,33 @@ export interface Received {
   readonly isEnd: boolean;
 }
 
-/** Compares messages with the model. `calm` lists times when the webhook had been healthy for a while. */
-export function findFaults(subject: Subject, all: readonly Received[], calm: readonly number[]): string[] {
-  const received = all.filter((message) => message.subject === subject.name);
-  const faults = [
+/** Compares messages with the model. `faultFreeTimes` lists times when the webhook had been healthy for a while. */
+export function findViolations(
+  subject: AlertSubject,
+  messages: readonly WebhookMessage[],
+  faultFreeTimes: readonly number[],
+): string[] {
+  const received = messages.filter((message) => message.subject === subject.name);
+  const violations = [
     ...received.map((message, i) => [message.at, checkMessage(subject, message, received.slice(0, i))]),
-    ...calm.map((at) => [at, checkMoment(subject, received, at)]),
+    ...faultFreeTimes.map((at) => [at, checkStateAt(subject, received, at)]),
   ];
-  return faults.flatMap(([at, fault]) =>
-    fault ? `${subject.name} at ${toClock(Number(at))}: ${fault}` : [],
+  return violations.flatMap(([at, violation]) =>
+    violation ? `${subject.name} at ${formatTime(Number(at))}: ${violation}` : [],
   );
 }
 
-function checkMessage(subject: Subject, { at, id, text, isEnd }: Received, earlier: readonly Received[]) {
+function checkMessage(
+  subject: AlertSubject,
+  { at, id, text, isEnd }: WebhookMessage,
+  earlier: readonly WebhookMessage[],
+) {
   const { troubles, delayMs, removedAt = Infinity } = subject;
   const previous = earlier.at(-1);
   const findCause = (sentAt: number) =>
     troubles.filter(({ from, to }) => from - SLACK_MS <= Math.min(sentAt, to) && to >= sentAt - delayMs);
   if (!isEnd) {
-    if (previous?.isEnd === false || earlier.some((one) => one.id === id)) return "sent twice";
+    if (previous?.isEnd === false || earlier.some((message) => message.id === id)) return "sent twice";
     return findCause(at).length === 0 && "reported without a cause";
   }
   if (previous?.isEnd !== false || previous.id !== id) return "ended, but not open";
@@ -68,13 +76,13 @@ function checkMessage(subject: Subject, { at, id, text, isEnd }: Received, earli
   // A resolution must be based on a recent reading, taken after the reported problem began.
   const since =
     Math.max(at - delayMs, Math.min(...findCause(previous.at).map(({ from }) => from))) + 2 * SLACK_MS;
-  const isWell = (moment: number) =>
-    !troubles.some(({ from, to }) => from + SLACK_MS < moment && moment < to - SLACK_MS);
+  const isHealthy = (timestamp: number) =>
+    !troubles.some(({ from, to }) => from + SLACK_MS < timestamp && timestamp < to - SLACK_MS);
   const ends = troubles.map(({ to }) => to).filter((to) => since <= to && to <= at + SLACK_MS);
-  return ![since, ...ends].some(isWell) && "resolved without a recovery";
+  return ![since, ...ends].some(isHealthy) && "resolved without a recovery";
 }
 
-function checkMoment(subject: Subject, received: readonly Received[], at: number) {
+function checkStateAt(subject: AlertSubject, received: readonly WebhookMessage[], at: number) {
   const { troubles, delayMs, removedAt = Infinity } = subject;
   const isOpen = received.findLast((message) => message.at <= at)?.isEnd === false;
   if (!isOpen)
@@ -86,6 +94,6 @@ function checkMoment(subject: Subject, received: readonly Received[], at: number
   return !mayBeOpen && "still open";
 }
 
-function toClock(at: number): string {
+function formatTime(at: number): string {
   return new Date(at).toISOString().slice(11, 19);
 }

@@ -2,10 +2,16 @@ import { expect, it } from "vitest";
 import { createRandom, type Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { Alert } from "../../../../packages/service/server/alerts/alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
-import { MINUTE_MS, type Scene, sleep, startScene, WEBHOOK } from "../fixture.ts";
-import { playOverlappingJob, playScheduledJob, playSerialJob } from "./jobs.ts";
-import { playLock } from "./locks.ts";
-import { findFaults, HELD_MS, type Received, type Subject, WAITED_MS } from "./model.ts";
+import { type AlertsFixture, MINUTE_MS, sleep, startAlertsFixture, WEBHOOK_URL } from "../fixture.ts";
+import { simulateOverlappingJob, simulateScheduledJob, simulateSerialJob } from "./jobs.ts";
+import { simulateLock } from "./locks.ts";
+import {
+  type AlertSubject,
+  findViolations,
+  HOLD_THRESHOLD_MS,
+  WAIT_THRESHOLD_MS,
+  type WebhookMessage,
+} from "./model.ts";
 
 const DAY_MS = 86_400_000;
 const PLAYED_MS = 150 * MINUTE_MS;
@@ -14,14 +20,22 @@ const FIRST_SEED = 100 * Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 const SEEDS = Array.from({ length: 6 }, (_, i) => FIRST_SEED + i);
 const LIMIT = { timeout: 240_000 };
 
-type Play = (scene: Scene, draw: (label: string) => Random, until: number) => Promise<Subject | Subject[]>[];
+type Play = (
+  scene: AlertsFixture,
+  draw: (label: string) => Random,
+  until: number,
+) => Promise<AlertSubject | AlertSubject[]>[];
 
 onEveryEngine("alerts for randomly generated histories", (fixture) => {
   async function compare(seed: number, play: Play): Promise<void> {
     const draw = (label: string) => createRandom(seed, label);
     // Wait out renewals and retries from the previous seed's killed processes.
     await sleep(DAY_MS);
-    const scene = await startScene(fixture, {}, { heldMs: HELD_MS, waitedMs: WAITED_MS, losses: false });
+    const scene = await startAlertsFixture(
+      fixture,
+      {},
+      { heldMs: HOLD_THRESHOLD_MS, waitedMs: WAIT_THRESHOLD_MS, losses: false },
+    );
     // Start at midnight so the scheduled job is due and failure messages show elapsed time.
     await sleep(DAY_MS - (Date.now() % DAY_MS));
     const until = Date.now() + PLAYED_MS;
@@ -29,35 +43,39 @@ onEveryEngine("alerts for randomly generated histories", (fixture) => {
       Promise.all(play(scene, draw, until)),
       monitor(scene, draw("monitor"), until),
     ]);
-    expect(subjects.flat().flatMap((subject) => findFaults(subject, received, calm).slice(0, 1))).toEqual([]);
+    expect(subjects.flat().flatMap((subject) => findViolations(subject, received, calm).slice(0, 1))).toEqual(
+      [],
+    );
     expect(received.length).toBeGreaterThan(0);
   }
 
   it.each(SEEDS)("job alerts match the reference model (seed %i)", LIMIT, (seed) =>
     compare(seed, (scene, draw, until) => [
-      playSerialJob(scene, "sync", draw("sync"), until),
-      playSerialJob(scene, "import", draw("import"), until),
-      playOverlappingJob(scene, "export", draw("export"), until),
-      playScheduledJob(scene, "backup", draw("backup"), until),
+      simulateSerialJob(scene, "sync", draw("sync"), until),
+      simulateSerialJob(scene, "import", draw("import"), until),
+      simulateOverlappingJob(scene, "export", draw("export"), until),
+      simulateScheduledJob(scene, "backup", draw("backup"), until),
     ]),
   );
 
   it.each(SEEDS)("long-hold and long-wait alerts match the reference model (seed %i)", LIMIT, (seed) =>
     compare(seed, (scene, draw, until) =>
-      (["mutex", "semaphore", "readwrite"] as const).map((kind) => playLock(scene, kind, draw(kind), until)),
+      (["mutex", "semaphore", "readwrite"] as const).map((kind) =>
+        simulateLock(scene, kind, draw(kind), until),
+      ),
     ),
   );
 });
 
 /** Runs alert checks every minute on one or more instances, with a slow network and webhook outages. */
-async function monitor(scene: Scene, random: Random, until: number) {
-  const received: Received[] = [];
+async function monitor(scene: AlertsFixture, random: Random, until: number) {
+  const received: WebhookMessage[] = [];
   const calm: number[] = [];
   let failingMinutes = 0;
   const send = globalThis.fetch;
   globalThis.fetch = async (input, init) => {
     await sleep(random.whole(0, 100));
-    if (String(input) !== WEBHOOK) return send(input, init);
+    if (String(input) !== WEBHOOK_URL) return send(input, init);
     if (failingMinutes > 0) return new Response(null, { status: 500 });
     const { alerts, resolved } = JSON.parse(String(init?.body)).data as Record<string, Alert[]>;
     for (const alert of [...(resolved ?? []), ...(alerts ?? [])]) {

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { OPERATOR, SOON, test } from "../fixture.ts";
+import { OPERATOR_KEY, test, WAIT_OPTIONS } from "../fixture.ts";
 
 const VIEWS = ["#/", "#/locks/look%3A1", "#/overview", "#/keys", "#/audit"];
 
@@ -10,21 +10,21 @@ test("signing in, opening a lock, and using the force release dialog work with o
   page,
 }) => {
   await scene.acquire("keyboard:1");
-  const focused = () => page.evaluate(() => document.activeElement?.textContent?.trim() ?? "");
+  const focusedText = () => page.evaluate(() => document.activeElement?.textContent?.trim() ?? "");
   const tabTo = async (text: string | RegExp) => {
     for (let steps = 0; steps < 60; steps++) {
       await page.keyboard.press("Tab");
-      const at = await focused();
-      if (typeof text === "string" ? at === text : text.test(at)) return;
+      const current = await focusedText();
+      if (typeof text === "string" ? current === text : text.test(current)) return;
     }
     throw new Error(`The Tab key does not lead to ${text}`);
   };
   await page.goto("/");
-  await page.keyboard.type(OPERATOR);
+  await page.keyboard.type(OPERATOR_KEY);
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   await page.keyboard.press("Tab");
-  expect(await focused()).toBe("Skip to content");
+  expect(await focusedText()).toBe("Skip to content");
   await page.keyboard.press("Enter");
   expect(await page.evaluate(() => document.activeElement?.id)).toBe("main");
   await page.keyboard.press("Tab");
@@ -41,18 +41,18 @@ test("signing in, opening a lock, and using the force release dialog work with o
   await tabTo(/^Force release/);
   await page.keyboard.press("Enter");
   await page.getByRole("dialog").waitFor();
-  const inside = () => page.evaluate(() => document.activeElement?.closest("dialog") !== null);
-  expect(await inside()).toBe(true);
+  const isFocusInDialog = () => page.evaluate(() => document.activeElement?.closest("dialog") !== null);
+  expect(await isFocusInDialog()).toBe(true);
   for (let steps = 0; steps < 3; steps++) {
     await page.keyboard.press("Tab");
     // Between the last and the first element, the browser's own toolbar has the focus.
-    expect((await inside()) || (await page.evaluate(() => document.activeElement === document.body))).toBe(
-      true,
-    );
+    expect(
+      (await isFocusInDialog()) || (await page.evaluate(() => document.activeElement === document.body)),
+    ).toBe(true);
   }
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
-  await expect.poll(focused, SOON).toMatch(/^Force release/);
+  await expect.poll(focusedText, WAIT_OPTIONS).toMatch(/^Force release/);
 });
 
 test("the main views fit small and large windows and pass axe accessibility checks", async ({
@@ -61,29 +61,29 @@ test("the main views fit small and large windows and pass axe accessibility chec
   page,
 }) => {
   await scene.acquire("look:1", { metadata: { host: "worker-1", job: 42 } });
-  const waiting = scene.beside().acquire("look:1", { waitMs: 60_000, metadata: "next" });
-  waiting.catch(() => {});
+  const pendingLease = scene.directLocks().acquire("look:1", { waitMs: 60_000, metadata: "next" });
+  pendingLease.catch(() => {});
   // Otherwise, colors would be checked mid-transition.
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/");
-  await visit.lookAtSizes("sign-in");
+  await visit.checkViewAtSizes("sign-in");
   await visit.signIn();
   // Reduced motion disables all animations.
-  const mark = page.locator(".live[data-tone=good] .mark");
-  expect(await mark.evaluate((element) => getComputedStyle(element).animationName)).toBe("none");
+  const liveIndicator = page.locator(".live[data-tone=good] .mark");
+  expect(await liveIndicator.evaluate((element) => getComputedStyle(element).animationName)).toBe("none");
   const button = page.getByRole("button").first();
   expect(await button.evaluate((element) => getComputedStyle(element).transitionProperty)).toBe("none");
   for (const view of VIEWS) {
     await visit.goto(view);
     await page.locator("table, .facts, .empty").first().waitFor();
     await page.locator(".loading").waitFor({ state: "detached" });
-    await visit.lookAtSizes(view.replaceAll(/[#/]|%3A1/g, "") || "locks-table");
+    await visit.checkViewAtSizes(view.replaceAll(/[#/]|%3A1/g, "") || "locks-table");
   }
   await visit.goto("#/locks/look%3A1");
   await page.getByRole("button", { name: "Force release…" }).click();
-  await visit.lookAtSizes("dialog");
+  await visit.checkViewAtSizes("dialog");
   await page.getByRole("button", { name: "Force release", exact: true }).click();
-  await waiting;
+  await pendingLease;
 });
 
 test("/docs shows every API operation and loads no third-party files", async ({ scene, visit, page }) => {
@@ -99,14 +99,14 @@ test("/docs shows every API operation and loads no third-party files", async ({ 
   await health.locator("summary").first().click();
   await health.getByRole("button", { name: "Send" }).click();
   await health.getByText("HTTP 200").waitFor();
-  const colourOf = (selector: string) =>
+  const colorOf = (selector: string) =>
     page
       .locator(selector)
       .first()
       .evaluate((element) => getComputedStyle(element).color);
-  expect(await colourOf(".method")).not.toBe(await colourOf("body"));
+  expect(await colorOf(".method")).not.toBe(await colorOf("body"));
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await visit.lookAtSizes("docs");
+  await visit.checkViewAtSizes("docs");
   for (const { url } of requests)
     expect(url.startsWith(scene.url) || url.startsWith("data:"), url).toBe(true);
 });

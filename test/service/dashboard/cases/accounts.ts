@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { OPERATOR, SOON, test } from "../fixture.ts";
+import { OPERATOR_KEY, test, WAIT_OPTIONS } from "../fixture.ts";
 
 // Signing in, and what each kind of key can use.
 
@@ -21,12 +21,12 @@ test("the API key is sent only in the Authorization header and is stored until s
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   await page.reload();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
-  await expect.poll(() => requests.some(({ url }) => url.includes("/v1/events")), SOON).toBe(true);
-  expect(requests.filter(({ url }) => url.includes(OPERATOR))).toEqual([]);
+  await expect.poll(() => requests.some(({ url }) => url.includes("/v1/events")), WAIT_OPTIONS).toBe(true);
+  expect(requests.filter(({ url }) => url.includes(OPERATOR_KEY))).toEqual([]);
   for (const { url, authorization } of requests)
-    expect(authorization, url).toBe(url.includes("/v1/") ? `Bearer ${OPERATOR}` : undefined);
-  expect(await page.content()).not.toContain(OPERATOR);
-  expect(page.url()).not.toContain(OPERATOR);
+    expect(authorization, url).toBe(url.includes("/v1/") ? `Bearer ${OPERATOR_KEY}` : undefined);
+  expect(await page.content()).not.toContain(OPERATOR_KEY);
+  expect(page.url()).not.toContain(OPERATOR_KEY);
 
   await page.getByRole("button", { name: "Sign out" }).click();
   await page.getByLabel("API key").waitFor();
@@ -41,12 +41,12 @@ test("the dashboard shows only what the API key's scopes allow and names the mis
   page,
 }) => {
   const lease = await scene.acquire("read-only");
-  await visit.signIn(await scene.makeKey("locks:acquire"));
+  await visit.signIn(await scene.createKey("locks:acquire"));
   await page.getByText("Your key doesn't have permission to read locks.").waitFor();
   expect(await page.getByText("locks:read").count()).toBe(1);
   await page.getByRole("button", { name: "Sign out" }).click();
 
-  await visit.signIn(await scene.makeKey("locks:read"));
+  await visit.signIn(await scene.createKey("locks:read"));
   await page.locator(".top").getByText("locks:read").waitFor(); // the key's label
   await page.getByRole("link", { name: lease.name, exact: true }).click();
   await page.getByRole("heading", { name: "Holder" }).waitFor();

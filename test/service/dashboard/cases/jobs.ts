@@ -1,9 +1,9 @@
 import { expect } from "vitest";
-import { untilWithinOneHour } from "../../../support/stall-tolerance.ts";
-import { type Scene, SOON, test } from "../fixture.ts";
+import { waitPastHourBoundary } from "../../../support/stall-tolerance.ts";
+import { type DashboardFixture, test, WAIT_OPTIONS } from "../fixture.ts";
 
 const HOUR = 3_600_000;
-const HOSTILE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1:2)";
+const MALICIOUS_MESSAGE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1:2)";
 
 // Tests `holdfast/cron` jobs that share the service's database.
 
@@ -12,8 +12,8 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
   visit,
   page,
 }) => {
-  await untilWithinOneHour(45_000);
-  const release = await history(scene);
+  await waitPastHourBoundary(45_000);
+  const finishSlowJob = await seedJobHistory(scene);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await visit.signIn();
   await page.getByRole("link", { name: "Jobs", exact: true }).click();
@@ -29,7 +29,7 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
   // Jobs with problems come first.
   expect(await page.locator(".row-link").first().textContent()).toBe("jobs:late");
   expect(await page.locator(".row-link").allTextContents()).toContain("jobs:<b>bU+202Eold</b>");
-  await visit.lookAtSizes("jobs");
+  await visit.checkViewAtSizes("jobs");
 
   await page.getByLabel("Job name starts with").fill("jobs:n");
   await page.getByText("1 job.", { exact: true }).waitFor();
@@ -37,7 +37,7 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
   await page.keyboard.press("Enter");
   await page.locator("h1").filter({ hasText: "jobs:nightly" }).waitFor();
   const runs = page.locator(".runs tbody tr");
-  await expect.poll(() => runs.count(), SOON).toBe(4);
+  await expect.poll(() => runs.count(), WAIT_OPTIONS).toBe(4);
   expect(await page.locator(".facts").textContent()).toMatch(/Next runin \d+ (min|s)Schedule0 \* \* \* \*/);
   expect(await runs.first().textContent()).toMatch(/skipped: already succeeded.*second-host/);
   const failed = runs.filter({ hasText: "failed" });
@@ -45,15 +45,14 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
   await failed.getByText("Full error").click();
   expect(await failed.locator(".metadata").first().textContent()).toContain("\n    at nightly");
   await page.getByRole("img", { name: /^Durations of 3 runs: / }).waitFor();
-  await visit.lookAtSizes("job");
+  await visit.checkViewAtSizes("job");
 
   // The Tab key stops at the calendar once, and arrow keys move within it.
   const slots = page.getByRole("group", { name: /^Runs by hours/ }).getByRole("button");
   expect(await slots.count()).toBe(2);
-  expect(await slots.evaluateAll((all) => all.map((slot) => slot.getAttribute("tabindex")))).toEqual([
-    "-1",
-    "0",
-  ]);
+  expect(
+    await slots.evaluateAll((elements) => elements.map((slot) => slot.getAttribute("tabindex"))),
+  ).toEqual(["-1", "0"]);
   await slots.last().focus();
   await page.keyboard.press("ArrowUp");
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute("data-from"));
@@ -70,7 +69,7 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
   await page.clock.install();
   await visit.goto("#/jobs/jobs%3Aslow");
   await page.getByText("so far").waitFor();
-  await release();
+  await finishSlowJob();
   await page.clock.runFor(10_000);
   await page.locator(".facts").getByText("succeeded").waitFor();
   await visit.goto(`#/jobs/${encodeURIComponent("jobs:<b>b\u202eold</b>")}`);
@@ -88,38 +87,42 @@ test("the job list shows each job's outcome, and a job's page shows its runs", a
  *
  * @returns A function that finishes the running job.
  */
-async function history(scene: Scene): Promise<() => Promise<void>> {
-  const here = scene.cron("first-host");
-  const there = scene.cron("second-host");
-  const second = Math.floor(Date.now() / HOUR) * HOUR;
-  const first = second - 24 * HOUR;
+async function seedJobHistory(scene: DashboardFixture): Promise<() => Promise<void>> {
+  const firstHost = scene.cron("first-host");
+  const secondHost = scene.cron("second-host");
+  const secondTime = Math.floor(Date.now() / HOUR) * HOUR;
+  const firstTime = secondTime - 24 * HOUR;
   const nightly = { job: "jobs:nightly", schedule: "0 * * * *", timeZone: "Europe/Berlin" };
-  await here.run({ ...nightly, occurrence: new Date(first) }, () => "fine");
-  const again = { ...nightly, occurrence: new Date(second), throwOnFailure: false };
-  await here.run({ ...again, metadata: { region: "eu" } }, () => {
-    throw new Error(HOSTILE);
+  await firstHost.run({ ...nightly, occurrence: new Date(firstTime) }, () => "fine");
+  const secondOccurrence = { ...nightly, occurrence: new Date(secondTime), throwOnFailure: false };
+  await firstHost.run({ ...secondOccurrence, metadata: { region: "eu" } }, () => {
+    throw new Error(MALICIOUS_MESSAGE);
   });
-  await there.run(again, () => "fine");
-  const skipped = await there.run(again, () => "never");
+  await secondHost.run(secondOccurrence, () => "fine");
+  const skipped = await secondHost.run(secondOccurrence, () => "never");
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
   // A job is only due from its first recorded scheduled time onward, so use a time long ago.
   const longAgo = new Date(Date.UTC(new Date().getUTCFullYear(), new Date().getUTCMonth() - 3, 1));
-  const late = { job: "jobs:late", schedule: `0 0 1 ${longAgo.getUTCMonth() + 1} *`, throwOnFailure: false };
-  await here.run({ ...late, occurrence: longAgo }, () => {
+  const lateJob = {
+    job: "jobs:late",
+    schedule: `0 0 1 ${longAgo.getUTCMonth() + 1} *`,
+    throwOnFailure: false,
+  };
+  await firstHost.run({ ...lateJob, occurrence: longAgo }, () => {
     throw new Error("no report", { cause: new Error("its database is gone") });
   });
-  await here.run({ job: "jobs:<b>b\u202eold</b>", occurrence: "by hand" }, () => {});
+  await firstHost.run({ job: "jobs:<b>b\u202eold</b>", occurrence: "by hand" }, () => {});
 
-  const { promise: over, resolve: end } = Promise.withResolvers<void>();
-  const { promise: began, resolve: begin } = Promise.withResolvers<void>();
-  const slow = here.run({ job: "jobs:slow", occurrence: "1" }, async () => {
-    begin();
-    await over;
+  const { promise: mayFinish, resolve: finish } = Promise.withResolvers<void>();
+  const { promise: started, resolve: markStarted } = Promise.withResolvers<void>();
+  const slowRun = firstHost.run({ job: "jobs:slow", occurrence: "1" }, async () => {
+    markStarted();
+    await mayFinish;
   });
-  await began;
+  await started;
   return async () => {
-    end();
-    await slow;
+    finish();
+    await slowRun;
   };
 }

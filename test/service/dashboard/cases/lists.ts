@@ -1,10 +1,10 @@
 import { expect } from "vitest";
-import { SOON, test } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../fixture.ts";
 
-const MANY = 5000;
-const AT_ONCE = 100;
+const LOCK_COUNT = 5000;
+const BATCH_SIZE = 100;
 
-const HOSTILE = [
+const MALICIOUS_NAMES = [
   ["hostile:<img src=x onerror=alert(1)>", "hostile:<img src=x onerror=alert(1)>"],
   ["hostile:</script><script>alert(2)</script>", "hostile:</script><script>alert(2)</script>"],
   ["hostile:\u202egnp.exe\u202c", "hostile:U+202Egnp.exeU+202C"],
@@ -25,11 +25,11 @@ test("a tenant with no locks or jobs sees empty states, with sample code for cre
   await visit.signIn({ tenant: "nobody" });
   await page.getByText("No locks are in use.").waitFor();
   await page.getByText("Tenant nobody").waitFor();
-  await visit.look("empty");
+  await visit.checkView("empty");
   await visit.goto("#/jobs");
   await page.getByText("No jobs have run yet.").waitFor();
   await page.getByText(/createCron\(.*cron\.run\(/s).waitFor();
-  await visit.look("jobs-empty");
+  await visit.checkView("jobs-empty");
 });
 
 test("an idle tab polls less often and shows a notice until the user is active again", async ({
@@ -39,28 +39,28 @@ test("an idle tab polls less often and shows a notice until the user is active a
   await page.clock.install();
   await visit.signIn({ tenant: "unused" });
   await page.getByText("Live", { exact: true }).waitFor();
-  const looks = () => visit.requests.filter(({ url }) => url.includes("/v1/locks?")).length;
+  const countListRequests = () => visit.requests.filter(({ url }) => url.includes("/v1/locks?")).length;
   await page.getByText("No locks are in use.").waitFor();
   await page.clock.fastForward(130_000);
   await page.getByText(/This tab is idle/).waitFor();
   await page.getByText("Paused", { exact: true }).waitFor();
-  await visit.look("unused");
+  await visit.checkView("unused");
 
   const before = visit.requests.length;
   for (let minute = 0; minute < 30; minute++) await page.clock.fastForward(60_000);
   // At most five requests each for the lock list and the stuck items.
   expect(visit.requests.length - before).toBeLessThanOrEqual(10);
 
-  const slowed = looks();
+  const countWhileIdle = countListRequests();
   await page.mouse.move(200, 200);
   await page.getByText("Live", { exact: true }).waitFor();
   await page.clock.runFor(2000);
-  await expect.poll(looks, SOON).toBeGreaterThan(slowed);
+  await expect.poll(countListRequests, WAIT_OPTIONS).toBeGreaterThan(countWhileIdle);
   expect(await page.getByText(/This tab is idle/).count()).toBe(0);
 });
 
 test("an alert's link opens the lock's page in the correct tenant", async ({ scene, visit, page }) => {
-  await scene.beside("linked").acquire("report", { ttlMs: 600_000 });
+  await scene.directLocks("linked").acquire("report", { ttlMs: 600_000 });
   await visit.signIn();
   await visit.goto("#/locks/report?tenant=linked");
   await page.getByText("Tenant linked").waitFor();
@@ -72,50 +72,50 @@ test("the lock list loads 5,000 locks one page at a time, and doesn't poll while
   visit,
   page,
 }) => {
-  const locks = scene.beside("crowd");
-  for (let from = 0; from < MANY; from += AT_ONCE) {
-    const some = Array.from(
-      { length: AT_ONCE },
+  const locks = scene.directLocks("crowd");
+  for (let from = 0; from < LOCK_COUNT; from += BATCH_SIZE) {
+    const batch = Array.from(
+      { length: BATCH_SIZE },
       (_, index) => `job:${String(from + index).padStart(4, "0")}`,
     );
-    await locks.acquireAll(some, { ttlMs: 600_000 });
+    await locks.acquireAll(batch, { ttlMs: 600_000 });
   }
   const { requests } = visit;
   await page.clock.install();
-  const looks = () => requests.filter(({ url }) => /\/v1\/locks(\?|$|\/)/.test(url)).length;
+  const countListRequests = () => requests.filter(({ url }) => /\/v1\/locks(\?|$|\/)/.test(url)).length;
   await visit.signIn({ tenant: "crowd" });
   const rows = page.locator(".row-link");
   await rows.first().waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
-  const first = await rows.allTextContents();
+  const firstPage = await rows.allTextContents();
   // The service returns roughly the requested number of rows per page.
-  expect(first.length).toBeLessThanOrEqual(2 * AT_ONCE);
+  expect(firstPage.length).toBeLessThanOrEqual(2 * BATCH_SIZE);
 
   // Expect one request every 10 seconds.
-  const before = looks();
+  const before = countListRequests();
   await page.clock.runFor(30_000);
-  await expect.poll(looks, SOON).toBeGreaterThan(before);
-  expect(looks() - before).toBeLessThanOrEqual(5);
+  await expect.poll(countListRequests, WAIT_OPTIONS).toBeGreaterThan(before);
+  expect(countListRequests() - before).toBeLessThanOrEqual(5);
 
   // A hidden tab sends no requests.
-  await hide(true);
-  const hidden = looks();
+  await setHidden(true);
+  const countWhenHidden = countListRequests();
   await page.clock.runFor(120_000);
-  expect(looks()).toBe(hidden);
-  await hide(false);
-  await expect.poll(looks, SOON).toBe(hidden + 1);
+  expect(countListRequests()).toBe(countWhenHidden);
+  await setHidden(false);
+  await expect.poll(countListRequests, WAIT_OPTIONS).toBe(countWhenHidden + 1);
 
   await page.getByRole("button", { name: "Next" }).click();
   await page.getByText(/^Page 2:/).waitFor();
-  const second = await rows.allTextContents();
-  expect(second.filter((name) => first.includes(name))).toEqual([]);
+  const secondPage = await rows.allTextContents();
+  expect(secondPage.filter((name) => firstPage.includes(name))).toEqual([]);
   await page.getByRole("button", { name: "Previous" }).click();
   await page.getByText(/^Page 1:/).waitFor();
 
   await page.getByLabel("Name starts with").fill("job:12");
   await page.clock.runFor(300);
   await expect
-    .poll(async () => (await rows.allTextContents()).every((name) => name.startsWith("job:12")), SOON)
+    .poll(async () => (await rows.allTextContents()).every((name) => name.startsWith("job:12")), WAIT_OPTIONS)
     .toBe(true);
   await page.getByLabel("Name starts with").fill("");
   await page.getByLabel("Name contains").fill("77");
@@ -123,7 +123,7 @@ test("the lock list loads 5,000 locks one page at a time, and doesn't poll while
   await page.getByText(/matches among/).waitFor();
   expect((await rows.allTextContents()).every((name) => name.includes("77"))).toBe(true);
 
-  async function hide(hidden: boolean): Promise<void> {
+  async function setHidden(hidden: boolean): Promise<void> {
     await page.evaluate((value) => {
       Object.defineProperty(document, "hidden", { configurable: true, value });
       document.dispatchEvent(new Event("visibilitychange"));
@@ -137,35 +137,35 @@ test("lock names with HTML or control characters are shown as plain text in the 
   page,
 }) => {
   const metadata = { html: "<img src=x onerror=alert(4)>", bidi: "\u202eabc", long: "m".repeat(900) };
-  for (const [name] of HOSTILE) await scene.acquire(name, { metadata });
+  for (const [name] of MALICIOUS_NAMES) await scene.acquire(name, { metadata });
   // URLs cannot contain an unpaired surrogate, so only the SDK can lock this name, and it has no page.
-  await scene.beside().acquire("hostile:\ud800", { ttlMs: 60_000 });
+  await scene.directLocks().acquire("hostile:\ud800", { ttlMs: 60_000 });
   await visit.signIn();
   await page.getByLabel("Name starts with").fill("hostile:");
   // The list is read again after a pause in typing.
   await page.waitForURL(/begins=hostile/);
   const links = page.locator(".row-link");
   await expect
-    .poll(async () => (await links.allTextContents()).toSorted(), SOON)
-    .toEqual([...HOSTILE.map(([, text]) => text), "hostile:U+D800"].toSorted());
-  const shown = await links.allTextContents();
+    .poll(async () => (await links.allTextContents()).toSorted(), WAIT_OPTIONS)
+    .toEqual([...MALICIOUS_NAMES.map(([, text]) => text), "hostile:U+D800"].toSorted());
+  const displayedNames = await links.allTextContents();
   expect(await page.locator(".row-link:not([href])").allTextContents()).toEqual(["hostile:U+D800"]);
-  await visit.look("hostile-names");
+  await visit.checkView("hostile-names");
 
   const addresses = await page
     .locator(".row-link")
     .evaluateAll((links) => links.map((link) => link.getAttribute("href")));
-  for (const [name, text] of HOSTILE) {
-    const address = addresses[shown.indexOf(text)] ?? "";
+  for (const [name, text] of MALICIOUS_NAMES) {
+    const address = addresses[displayedNames.indexOf(text)] ?? "";
     expect(address).toBe(`#/locks/${encodeURIComponent(name)}`);
     await visit.goto(address);
     await page.locator("h1").filter({ hasText: text }).waitFor();
     await page.locator(".facts").getByText("Held", { exact: true }).waitFor();
     expect(await page.locator("h1").textContent()).toBe(text);
-    const metadataShown = await page.locator(".metadata").textContent();
-    expect(metadataShown).toContain('"<img src=x onerror=alert(4)>"');
-    expect(metadataShown).toContain("U+202Eabc");
-    await visit.look("hostile-name");
+    const metadataText = await page.locator(".metadata").textContent();
+    expect(metadataText).toContain('"<img src=x onerror=alert(4)>"');
+    expect(metadataText).toContain("U+202Eabc");
+    await visit.checkView("hostile-name");
   }
   expect(await page.locator("img:not(.brand img)").count()).toBe(0);
 });

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { SOON, test } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../fixture.ts";
 
 // Live updates of locks.
 
@@ -21,31 +21,34 @@ test("live updates work on a database without event streams and resume after a d
   visit,
   page,
 }) => {
-  await using service = await scene.overSrh();
+  await using service = await scene.startSrhService();
   await visit.signIn({ at: service.url });
-  const live = page.getByText("Live", { exact: true });
-  await live.waitFor();
+  const liveBadge = page.getByText("Live", { exact: true });
+  await liveBadge.waitFor();
   await service.call("POST", "/v1/locks/polled/acquire", { ttlMs: 600_000, waitMs: 0 });
   await page.getByRole("row").filter({ hasText: "polled" }).waitFor();
   service.srh.isRedisDown = true;
   await page.getByText("Reconnecting").waitFor();
   service.srh.isRedisDown = false;
-  await live.waitFor();
+  await liveBadge.waitFor();
 });
 
 test("a lock's queue shows the label of each waiter's API key", async ({ scene, visit, page }) => {
   const { owner } = await scene.acquire("queue:named");
   const { key } = (await scene.call("POST", "/v1/keys", { label: "importer", scopes: ["locks:acquire"] }))
     .json;
-  const turn = scene.call("POST", "/v1/locks/queue%3Anamed/acquire", { waitMs: 25_000 }, key);
+  const pendingAcquire = scene.call("POST", "/v1/locks/queue%3Anamed/acquire", { waitMs: 25_000 }, key);
   await expect
-    .poll(async () => (await scene.call("GET", "/v1/locks/queue%3Anamed")).json.waiters[0]?.actor, SOON)
+    .poll(
+      async () => (await scene.call("GET", "/v1/locks/queue%3Anamed")).json.waiters[0]?.actor,
+      WAIT_OPTIONS,
+    )
     .toBe("importer");
   await visit.signIn();
   await visit.goto("#/locks/queue%3Anamed");
   await page.locator(".waiters > li").getByText("importer").waitFor();
   await scene.call("POST", "/v1/locks/queue%3Anamed/release", { owner });
-  await turn;
+  await pendingAcquire;
 });
 
 test("when a lock is released, its page moves waiters up the queue and adds the new holder to the timeline", async ({
@@ -56,18 +59,24 @@ test("when a lock is released, its page moves waiters up the queue and adds the 
   const first = await scene.acquire("queue:1");
   const second = scene.acquire("queue:1", { waitMs: 20_000, metadata: "second" });
   second.catch(() => {});
-  await expect.poll(async () => (await scene.call("GET", "/v1/locks/queue%3A1")).json.waiting, SOON).toBe(1);
+  await expect
+    .poll(async () => (await scene.call("GET", "/v1/locks/queue%3A1")).json.waiting, WAIT_OPTIONS)
+    .toBe(1);
   const third = scene.acquire("queue:1", { waitMs: 20_000, metadata: "third" });
   third.catch(() => {});
-  await expect.poll(async () => (await scene.call("GET", "/v1/locks/queue%3A1")).json.waiting, SOON).toBe(2);
+  await expect
+    .poll(async () => (await scene.call("GET", "/v1/locks/queue%3A1")).json.waiting, WAIT_OPTIONS)
+    .toBe(2);
   await visit.signIn();
   await visit.goto("#/locks/queue%3A1");
-  const places = page.locator(".waiters > li");
-  await places.filter({ hasText: "third" }).waitFor();
-  expect(await places.locator(".queue").allTextContents()).toEqual(["1", "2"]);
+  const waiterRows = page.locator(".waiters > li");
+  await waiterRows.filter({ hasText: "third" }).waitFor();
+  expect(await waiterRows.locator(".queue").allTextContents()).toEqual(["1", "2"]);
 
   await scene.call("POST", "/v1/locks/queue%3A1/release", { owner: first.owner, fence: first.fence });
-  await expect.poll(() => places.allTextContents(), SOON).toEqual([expect.stringMatching(/^1.*third$/)]);
+  await expect
+    .poll(() => waiterRows.allTextContents(), WAIT_OPTIONS)
+    .toEqual([expect.stringMatching(/^1.*third$/)]);
   await page.locator(".people").first().getByText("second").waitFor();
   await page.getByRole("row").filter({ hasText: "released" }).waitFor();
   await page.getByRole("img", { name: /^Timeline: [23] held/ }).waitFor();
@@ -103,7 +112,7 @@ test("force-releasing a lock requires confirmation and records the reason in the
   await page.setViewportSize({ width: 375, height: 800 });
   await page.locator(".narrow:visible").filter({ hasText: "its host is <gone>" }).waitFor();
   expect(await page.locator(".top").evaluate((top) => (top as HTMLElement).offsetHeight)).toBeLessThan(96);
-  await visit.look("audit-phone");
+  await visit.checkView("audit-phone");
 });
 
 test('the dashboard shows "Offline" when the network is down and catches up after reconnecting', async ({
@@ -125,18 +134,18 @@ test('the dashboard shows "Offline" when the network is down and catches up afte
 
 test("the dashboard reconnects an interrupted event stream with Last-Event-ID", async ({ visit, page }) => {
   const headers: (string | undefined)[] = [];
-  let broken = false;
+  let wasInterrupted = false;
   await page.route("**/v1/events?name=taken-up", async (route) => {
     headers.push(route.request().headers()["last-event-id"]);
-    if (broken) return route.continue();
-    broken = true;
+    if (wasInterrupted) return route.continue();
+    wasInterrupted = true;
     const event = { id: "1-0", at: Date.now(), type: "acquired", name: "taken-up", actor: "somebody" };
     const body = `id: 1-0\nevent: lock\ndata: ${JSON.stringify(event)}\n\n`;
     return route.fulfill({ status: 200, contentType: "text/event-stream", body });
   });
   await visit.signIn();
   await visit.goto("#/locks/taken-up");
-  await expect.poll(() => headers.includes("1-0"), SOON).toBe(true);
+  await expect.poll(() => headers.includes("1-0"), WAIT_OPTIONS).toBe(true);
   await page.getByText("Live", { exact: true }).waitFor();
 });
 
@@ -170,9 +179,9 @@ test("the overview and a lock's page show each quorum node's state and vote", as
   visit,
   page,
 }) => {
-  await using service = await scene.overNodes();
-  const taken = await service.call("POST", "/v1/locks/on-nodes/acquire", { waitMs: 0, ttlMs: 60_000 });
-  expect(taken.status).toBe(200);
+  await using service = await scene.startQuorumService();
+  const response = await service.call("POST", "/v1/locks/on-nodes/acquire", { waitMs: 0, ttlMs: 60_000 });
+  expect(response.status).toBe(200);
   await service.nodes[1]?.engine.restart();
   await service.nodes[2]?.close();
 
@@ -184,7 +193,7 @@ test("the overview and a lock's page show each quorum node's state and vote", as
   expect(await cells(1)).toMatch(/^node-1 \| voting \| \d+ ms$/);
   expect(await cells(2)).toMatch(/^node-2 \| not votingstarts voting in (\d+ s|1 min) \| /);
   expect(await cells(3)).toMatch(/^node-3 \| no response \| /);
-  await visit.look("nodes");
+  await visit.checkView("nodes");
 
   await visit.goto("#/locks/on-nodes");
   const votes = page.getByRole("table", { name: "Each node's view of this lock" }).getByRole("row");
@@ -192,5 +201,5 @@ test("the overview and a lock's page show each quorum node's state and vote", as
   await votes.nth(3).waitFor();
   expect(await votes.nth(1).locator(".who").count()).toBe(1);
   await votes.nth(2).getByRole("cell", { name: "no one" }).waitFor();
-  await visit.look("node-votes");
+  await visit.checkView("node-votes");
 });

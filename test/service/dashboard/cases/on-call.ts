@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { SOON, test } from "../fixture.ts";
-import { STUCK, showNight } from "../incident.ts";
+import { test, WAIT_OPTIONS } from "../fixture.ts";
+import { mockIncident, STUCK_LOCK } from "../incident.ts";
 
 const WIDTHS = [1440, 1024, 390];
 
@@ -11,7 +11,7 @@ test.for(WIDTHS)(
   async (width, { visit, page }) => {
     await page.setViewportSize({ width, height: 900 });
     await page.emulateMedia({ reducedMotion: "reduce", colorScheme: width === 1024 ? "dark" : "light" });
-    await showNight(page);
+    await mockIncident(page);
     await visit.signIn();
 
     // All navigation links fit in the viewport.
@@ -31,13 +31,13 @@ test.for(WIDTHS)(
     await cards.getByRole("link", { name: /^backup.*no space left on device/ }).waitFor();
     await cards.getByRole("link", { name: /^payments:settle 186 waiting.*plus 60 stale/ }).waitFor();
     await cards.getByRole("link", { name: /^payments:settle .* ago expired \(settlement\)/ }).waitFor();
-    await visit.look(`night-locks-${width}`);
+    await visit.checkView(`night-locks-${width}`);
 
-    await visit.goto(`#/locks/${encodeURIComponent(STUCK)}`);
-    const top = async (name: string) =>
+    await visit.goto(`#/locks/${encodeURIComponent(STUCK_LOCK)}`);
+    const headingTop = async (name: string) =>
       (await page.getByRole("heading", { name, exact: true }).boundingBox())?.y ?? 0;
     await page.getByRole("heading", { name: "Queue" }).waitFor();
-    expect(await top("Timeline")).toBeLessThan(await top("Queue"));
+    expect(await headingTop("Timeline")).toBeLessThan(await headingTop("Queue"));
     expect(await page.locator(".waiters > li").count()).toBe(5);
     // Dead waiters aren't counted and don't hide live ones.
     await page.getByText("186 waiters, plus 60 stale").waitFor();
@@ -50,14 +50,14 @@ test.for(WIDTHS)(
     await page.getByRole("row").filter({ hasText: "expired" }).waitFor();
     const times = await page
       .locator(".events time")
-      .evaluateAll((all) => all.map((time) => time.getAttribute("datetime")));
+      .evaluateAll((elements) => elements.map((time) => time.getAttribute("datetime")));
     expect(times).toEqual([...times].sort().reverse());
     // It's immediately clear that the holder is alive.
     await page
       .locator(".people")
       .getByText(/^renewed \d+ s ago$/)
       .waitFor();
-    await visit.look(`night-lock-${width}`);
+    await visit.checkView(`night-lock-${width}`);
 
     await visit.goto("#/jobs");
     const job = (name: string) => page.getByRole("row").filter({ hasText: name });
@@ -65,7 +65,7 @@ test.for(WIDTHS)(
     expect(await job("report").textContent()).toMatch(/missed.*hasn't run for 4\d h/);
     expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
     expect(await job("import").textContent()).toMatch(/abandoned.*a run was interrupted/);
-    await visit.look(`night-jobs-${width}`);
+    await visit.checkView(`night-jobs-${width}`);
     // The calendar shows the night's missed runs instead of a gap.
     await visit.goto("#/jobs/report");
     const slots = page.getByRole("group", { name: /^Runs by hours/ });
@@ -74,7 +74,7 @@ test.for(WIDTHS)(
       .last()
       .waitFor();
     expect(await slots.getByRole("button", { name: /: 1 missed$/ }).count()).toBeGreaterThan(40);
-    await visit.look(`night-job-${width}`);
+    await visit.checkView(`night-job-${width}`);
   },
 );
 
@@ -92,24 +92,24 @@ test("force release doesn't end a newer lease than the one shown in the dialog",
   const first = await scene.acquire(name, { metadata: { host: "build-1" } });
   await visit.signIn({ at: `/#/locks/${name}` });
   const dialog = page.getByRole("dialog");
-  const open = async (host: string) => {
+  const openDialog = async (host: string) => {
     await page.locator(".people").getByText(host).waitFor();
     await page.getByRole("button", { name: "Force release…" }).click();
     await dialog.getByText(host).waitFor();
   };
 
   // The page has noticed that the lease has ended.
-  await open("build-1");
+  await openDialog("build-1");
   const second = await handOver(first, "build-2");
   await dialog.getByText("This lease has already ended").waitFor();
   expect(await dialog.getByRole("button", { name: "Force release" }).isDisabled()).toBe(true);
   await page.keyboard.press("Escape");
 
   // The page has not noticed it yet.
-  await open("build-2");
-  const shown = await inspect();
+  await openDialog("build-2");
+  const staleInspection = await inspect();
   await page.route(`**/v1/locks/${name}`, (route) =>
-    route.request().method() === "GET" ? route.fulfill({ json: shown }) : route.fallback(),
+    route.request().method() === "GET" ? route.fulfill({ json: staleInspection }) : route.fallback(),
   );
   const third = await handOver(second, "build-3");
   await dialog.getByRole("button", { name: "Force release" }).click();
@@ -123,17 +123,20 @@ test("searching by holder shows the locks it holds now and the locks it held bef
   page,
 }) => {
   const metadata = { host: "build-9" };
-  const done = await scene.acquire("by-holder:done", { metadata });
-  await scene.call("POST", `/v1/locks/${done.name}/release`, { owner: done.owner, fence: done.fence });
+  const releasedLease = await scene.acquire("by-holder:done", { metadata });
+  await scene.call("POST", `/v1/locks/${releasedLease.name}/release`, {
+    owner: releasedLease.owner,
+    fence: releasedLease.fence,
+  });
   await scene.acquire("by-holder:now", { metadata });
   await scene.acquire("by-holder:other", { metadata: { host: "build-8" } });
   await visit.signIn();
   await page.getByLabel("Held by").fill("build-9");
-  const found = () => page.locator(".row-link").allTextContents();
-  await expect.poll(found, SOON).toEqual(["by-holder:now"]);
-  const held = page.getByRole("region", { name: "Locks that build-9 has held" }).locator("tbody tr");
-  await expect.poll(() => held.count(), SOON).toBe(2);
-  expect(await held.last().textContent()).toMatch(/by-holder:done.*released/);
+  const listedNames = () => page.locator(".row-link").allTextContents();
+  await expect.poll(listedNames, WAIT_OPTIONS).toEqual(["by-holder:now"]);
+  const heldRows = page.getByRole("region", { name: "Locks that build-9 has held" }).locator("tbody tr");
+  await expect.poll(() => heldRows.count(), WAIT_OPTIONS).toBe(2);
+  expect(await heldRows.last().textContent()).toMatch(/by-holder:done.*released/);
   expect(new URL(page.url()).hash).toBe("#/?holder=build-9");
 });
 
@@ -162,8 +165,8 @@ test("an operator can allow failed jobs to run again, in bulk or from a job's pa
 }) => {
   const cron = scene.cron("worker-1");
   const names = ["many:a", "many:b", "many:c"];
-  const deliver = (job: string, work: () => void) =>
-    cron.run({ job, occurrence: "1", attempts: 1, throwOnFailure: false }, work);
+  const deliver = (job: string, fn: () => void) =>
+    cron.run({ job, occurrence: "1", attempts: 1, throwOnFailure: false }, fn);
   for (const name of names)
     await deliver(name, () => {
       throw new Error("no space left");
@@ -174,7 +177,7 @@ test("an operator can allow failed jobs to run again, in bulk or from a job's pa
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("many:b").uncheck();
   await dialog.getByRole("button", { name: "Allow reruns" }).click();
-  await expect.poll(() => dialog.getByText("will run again").count(), SOON).toBe(2);
+  await expect.poll(() => dialog.getByText("will run again").count(), WAIT_OPTIONS).toBe(2);
   const outcomes = await Promise.all(names.map(async (name) => (await deliver(name, () => {})).outcome));
   expect(outcomes).toEqual(["ran", "gave-up", "ran"]);
 

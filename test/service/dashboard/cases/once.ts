@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
-import { SOON, test } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../fixture.ts";
 
 // Finding out why a webhook or request was skipped, and allowing it to run again.
 
@@ -13,9 +13,9 @@ test("an operator can look up a `once` key, view its stored result as plain text
   const once = createOnce({ store: scene.store });
   const key = "payments:<b>evt/../1?#%";
   await once(key, () => "<img src=x onerror=alert(1)> card 4242");
-  const answers: Promise<string>[] = [];
+  const responseBodies: Promise<string>[] = [];
   page.on("response", (response) => {
-    if (response.url().endsWith("/v1/tasks/look")) answers.push(response.text());
+    if (response.url().endsWith("/v1/tasks/look")) responseBodies.push(response.text());
   });
   await visit.signIn();
   await page.getByLabel("Name starts with").fill(key);
@@ -24,20 +24,20 @@ test("an operator can look up a `once` key, view its stored result as plain text
   await page.getByRole("link", { name: "Once" }).click();
   await page.getByLabel("Full key").fill(key);
   await page.getByText("Expires", { exact: true }).waitFor();
-  expect((await Promise.all(answers)).join()).not.toContain("card 4242");
+  expect((await Promise.all(responseBodies)).join()).not.toContain("card 4242");
   await page.getByRole("button", { name: "Show stored result" }).click();
   await page.getByText("<img src=x onerror=alert(1)> card 4242").waitFor();
-  await visit.lookAtSizes("once");
+  await visit.checkViewAtSizes("once");
 
   await page.getByRole("button", { name: "Clear…" }).click();
   await page.getByLabel("Reason").fill("no credits were added");
-  await visit.look("once-forget");
+  await visit.checkView("once-forget");
   await page.getByRole("button", { name: "Clear key" }).click();
   await page.getByText("Nothing is stored for this key.").waitFor();
   expect(await once(key, () => "again")).toMatchObject({ outcome: "ran" });
-  const audit = async () => (await scene.call("GET", "/v1/audit")).json.entries.at(-1);
+  const lastAuditEntry = async () => (await scene.call("GET", "/v1/audit")).json.entries.at(-1);
   await expect
-    .poll(audit, SOON)
+    .poll(lastAuditEntry, WAIT_OPTIONS)
     .toMatchObject({ action: "once-forgotten", target: `once:${key}`, reason: "no credits were added" });
 });
 
@@ -51,13 +51,15 @@ test("a `once` key isn't cleared if it starts running while the confirmation dia
   await visit.signIn();
   await visit.goto("#/locks/once%3Amail%3A7");
   await page.getByText("Error: mailbox full").waitFor();
-  await visit.look("once-lock");
+  await visit.checkView("once-lock");
   await page.getByRole("button", { name: "Clear…" }).click();
   await once("mail:7", async () => {
     await page.getByRole("button", { name: "Clear key" }).click();
     expect(await page.getByText("so nothing was cleared").getAttribute("data-tone")).toBe("warn");
-    await visit.look("once-not-forgotten");
-    await expect.poll(() => page.getByRole("button", { name: "Clear…" }).isDisabled(), SOON).toBe(true);
+    await visit.checkView("once-not-forgotten");
+    await expect
+      .poll(() => page.getByRole("button", { name: "Clear…" }).isDisabled(), WAIT_OPTIONS)
+      .toBe(true);
   });
   expect(await once.peek("mail:7")).toMatchObject({ state: "remembered" });
 });
@@ -72,12 +74,12 @@ test("an idempotent request whose handler threw is shown as interrupted, with th
   });
   const headers = { authorization: "ann", "idempotency-key": "order-8" };
   await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
-  await visit.signIn(await scene.makeKey("locks:read"));
+  await visit.signIn(await scene.createKey("locks:read"));
   await page.getByRole("link", { name: "Once" }).click();
   await page.getByLabel("Full key").fill(await onceKeyOfRequest("ann", "order-8"));
   await page.getByText("Interrupted", { exact: true }).waitFor();
   await page.getByText("status 409").waitFor();
-  await visit.look("once-interrupted");
+  await visit.checkView("once-interrupted");
 });
 
 test("a `once` key's last error is shown, even if it starts with a blank line or comes from a 503 response", async ({
@@ -95,9 +97,9 @@ test("a `once` key's last error is shown, even if it starts with a blank line or
   await page.getByRole("link", { name: "Once" }).click();
   const error = () => page.locator(".once-key pre").textContent();
   await page.getByLabel("Full key").fill("query:9");
-  await expect.poll(error, SOON).toBe("Error:\nno such table");
+  await expect.poll(error, WAIT_OPTIONS).toBe("Error:\nno such table");
   await page.getByLabel("Full key").fill(await onceKeyOfRequest("ann", "order-503"));
-  await expect.poll(error, SOON).toMatch(/^Error: .*response/);
+  await expect.poll(error, WAIT_OPTIONS).toMatch(/^Error: .*response/);
 });
 
 test("a read-only user can look up an idempotent request but not clear it, and the Caller value is never sent", async ({
@@ -108,11 +110,11 @@ test("a read-only user can look up an idempotent request but not clear it, and t
   const handler = idempotent((_request: Request) => new Response("Paid."), { store: scene.store });
   const headers = { authorization: "Bearer s3cret", "idempotency-key": "order-7" };
   await handler(new Request("https://shop.test/", { method: "POST", headers }));
-  const sent: string[] = [];
+  const sentRequests: string[] = [];
   page.on("request", (request) =>
-    sent.push(JSON.stringify([request.url(), request.headers(), request.postData()])),
+    sentRequests.push(JSON.stringify([request.url(), request.headers(), request.postData()])),
   );
-  await visit.signIn(await scene.makeKey("locks:read"));
+  await visit.signIn(await scene.createKey("locks:read"));
   await page.getByRole("link", { name: "Once" }).click();
   await page.getByRole("button", { name: "HTTP request" }).click();
   await page.getByLabel("Idempotency-Key").fill("order-7");
@@ -121,7 +123,7 @@ test("a read-only user can look up an idempotent request but not clear it, and t
   await page.getByText("Stored", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Show stored result" }).click();
   await page.getByText("locks:acquire or locks:admin").waitFor();
-  await visit.lookAtSizes("once-request");
-  expect([...sent, page.url(), await page.content()].join()).not.toContain("s3cret");
+  await visit.checkViewAtSizes("once-request");
+  expect([...sentRequests, page.url(), await page.content()].join()).not.toContain("s3cret");
   expect(await page.getByRole("button", { name: "Clear…" }).count()).toBe(0);
 });

@@ -12,20 +12,20 @@ test("the dashboard works under a reverse proxy's path prefix and disables brows
   visit,
   page,
 }) => {
-  await using site = await proxy(scene.url, (url) =>
+  await using site = await startProxy(scene.url, (url) =>
     url.startsWith("/ops/locks/") ? url.slice("/ops/locks".length) : undefined,
   );
   await scene.acquire("below-a-path");
   // Browser translation would alter names and freeze displayed times.
-  const translates = () => page.evaluate(() => document.documentElement.translate);
+  const isTranslatable = () => page.evaluate(() => document.documentElement.translate);
   await visit.signIn({ at: `${site.url}/ops/locks/` });
-  expect(await translates()).toBe(false);
+  expect(await isTranslatable()).toBe(false);
   await page.getByRole("link", { name: "below-a-path", exact: true }).click();
   await page.locator(".facts").getByText("Held", { exact: true }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
   await page.getByRole("link", { name: "API" }).click();
   await page.locator("#acquireLock").getByText("Acquire a lock").first().waitFor({ timeout: 60_000 });
-  expect(await translates()).toBe(false);
+  expect(await isTranslatable()).toBe(false);
   await page.getByRole("link", { name: "Holdfast", exact: true }).click();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
 });
@@ -34,7 +34,7 @@ test("the page says that the URL must end with a slash if its assets fail to loa
   scene,
   page,
 }) => {
-  await using site = await proxy(scene.url, (url) => (url === "/locks" ? "/" : undefined));
+  await using site = await startProxy(scene.url, (url) => (url === "/locks" ? "/" : undefined));
   await page.goto(`${site.url}/locks`);
   await page.getByText("the URL must end with a slash").waitFor();
 });
@@ -44,7 +44,9 @@ test("the dashboard keeps the API key when a proxy's single sign-on session expi
   visit,
   page,
 }) => {
-  await using site = await proxy(scene.url, (url, cookie) => (cookie.includes("sso=ann") ? url : "sign-on"));
+  await using site = await startProxy(scene.url, (url, cookie) =>
+    cookie.includes("sso=ann") ? url : "sign-on",
+  );
   const signOn = () =>
     page.context().addCookies([{ name: "sso", value: "ann", url: site.url, httpOnly: true }]);
   await signOn();
@@ -63,7 +65,7 @@ test("a page reloaded during an outage keeps the API key and recovers when the o
   visit,
   page,
 }) => {
-  const { key } = await scene.makeKey("locks:read");
+  const { key } = await scene.createKey("locks:read");
   await visit.signIn({ key });
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   const json = { code: "unavailable", detail: "The database is not responding.", status: 503 };
@@ -76,7 +78,7 @@ test("a page reloaded during an outage keeps the API key and recovers when the o
 });
 
 /** A reverse proxy. `pathOf` returns the upstream path, `sign-on` for a redirect, or undefined for a 404. */
-function proxy(target: string, pathOf: (url: string, cookie: string) => string | undefined) {
+function startProxy(target: string, pathOf: (url: string, cookie: string) => string | undefined) {
   const app = new Hono().all("*", (c) => {
     const { pathname, search } = new URL(c.req.url);
     const path = pathOf(pathname + search, c.req.header("cookie") ?? "");

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { SOON, test } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../fixture.ts";
 
 // What an operator sees first after an alert, and the possible actions.
 
@@ -16,11 +16,11 @@ test("the lock list's sort order and filters are stored in the URL and survive a
   await page.getByRole("button", { name: "Held for", exact: true }).click();
   await page.getByLabel("Kind").selectOption("mutex");
   await page.getByText("2 locks in use.").waitFor();
-  const choices = new URLSearchParams(new URL(page.url()).hash.replace("#/?", ""));
-  expect(Object.fromEntries(choices)).toEqual({ begins: "order:", sort: "held", kind: "mutex" });
+  const params = new URLSearchParams(new URL(page.url()).hash.replace("#/?", ""));
+  expect(Object.fromEntries(params)).toEqual({ begins: "order:", sort: "held", kind: "mutex" });
   const names = () => page.locator(".row-link").allTextContents();
   await page.reload();
-  await expect.poll(names, SOON).toEqual(["order:a", "order:b"]);
+  await expect.poll(names, WAIT_OPTIONS).toEqual(["order:a", "order:b"]);
   expect(await page.getByLabel("Name starts with").inputValue()).toBe("order:");
   await page.locator("th[aria-sort=descending]").filter({ hasText: "Held for" }).waitFor();
   // The header link shows all locks, so it must also clear the filters.
@@ -41,6 +41,6 @@ test("an operator can release one semaphore holder without releasing the others"
   const holders = page.locator(".people > li");
   await holders.filter({ hasText: "one" }).getByRole("button", { name: "Release" }).click();
   await page.getByRole("button", { name: "Release lease" }).click();
-  await expect.poll(() => holders.count(), SOON).toBe(1);
+  await expect.poll(() => holders.count(), WAIT_OPTIONS).toBe(1);
   expect(await holders.textContent()).toContain("two");
 });

@@ -1,12 +1,12 @@
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
 import { versionHeaders } from "../../../../packages/sdk/stores/durable-object/protocol.ts";
 import type { Runtime } from "./runtime.ts";
-import { type Answer, type Call, type Fetched, MARK } from "./worker-messages.ts";
+import { type Call, type CallOutcome, type SerializedResponse, SOCKET_MARKER } from "./worker-messages.ts";
 
 // A Durable Object binding for Node. The test Worker forwards calls and sockets to the real object, so the shared store
 // suites run unmodified and their clients survive when workerd is killed.
 
-export interface Forwarding {
+export interface ForwardingOptions {
   /** Object name prefix, so one namespace can have multiple objects. */
   readonly prefix?: string;
   readonly fetch?: typeof fetch | undefined;
@@ -23,7 +23,7 @@ export async function callObject<T>(
   send = fetch,
   signal: AbortSignal | null = null,
 ): Promise<T> {
-  let answer: Answer;
+  let outcome: CallOutcome;
   try {
     const response = await send(`${runtime.url()}/call`, {
       method: "POST",
@@ -31,12 +31,12 @@ export async function callObject<T>(
       signal,
     });
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
-    answer = await response.json();
+    outcome = await response.json();
   } catch (cause) {
     throw connectionLost(cause);
   }
-  if ("error" in answer) throw Object.assign(new Error(answer.error.message), answer.error);
-  return answer.result as T;
+  if ("error" in outcome) throw Object.assign(new Error(outcome.error.message), outcome.error);
+  return outcome.result as T;
 }
 
 /** Cloudflare's error for an unreachable object. */
@@ -46,38 +46,38 @@ function connectionLost(cause: unknown): Error {
 
 export function forwardingBinding(
   runtime: Runtime,
-  { prefix = "", fetch, now, evicts }: Forwarding = {},
+  { prefix = "", fetch, now, evicts }: ForwardingOptions = {},
 ): HoldfastBinding {
   const get = (object: string) => ({
     async fetch(url: string, { signal, ...init }: RequestInit) {
       if (new Headers(init.headers).has("upgrade"))
         return openSocket(runtime, object, new Request(url, init));
       const call = { object, method: "fetch", args: [url, init], now: now?.(), evicts };
-      const { text, ...response } = await callObject<Fetched>(runtime, call, fetch, signal);
+      const { text, ...response } = await callObject<SerializedResponse>(runtime, call, fetch, signal);
       return new Response(text, response);
     },
   });
   return { idFromName: (name) => prefix + name, get };
 }
 
-/** Emits `mark` whenever a socket receives `MARK`. */
-export const marks = new EventTarget();
+/** Emits `mark` whenever a socket receives `SOCKET_MARKER`. */
+export const markerEvents = new EventTarget();
 
 /** Opens a socket that buffers events until `accept`, like a Worker's socket. */
 async function openSocket(runtime: Runtime, object: string, { url, headers }: Request) {
   const query = new URLSearchParams({ object, url, headers: JSON.stringify([...headers]) });
   const { promise: accepted, resolve: accept } = Promise.withResolvers<void>();
   const events = new EventTarget();
-  const pass = (event: Event) => void accepted.then(() => events.dispatchEvent(event));
+  const forwardEvent = (event: Event) => void accepted.then(() => events.dispatchEvent(event));
   const socket = await new Promise<WebSocket>((resolve, reject) => {
-    const opening = new WebSocket(`${runtime.url().replace("http", "ws")}/socket?${query}`);
-    opening.onopen = () => resolve(opening);
-    opening.onerror = reject;
-    opening.onclose = () => pass(new Event("close"));
-    opening.onmessage = ({ data }) =>
-      data === MARK
-        ? void accepted.then(() => marks.dispatchEvent(new Event("mark")))
-        : pass(new MessageEvent("message", { data }));
+    const webSocket = new WebSocket(`${runtime.url().replace("http", "ws")}/socket?${query}`);
+    webSocket.onopen = () => resolve(webSocket);
+    webSocket.onerror = reject;
+    webSocket.onclose = () => forwardEvent(new Event("close"));
+    webSocket.onmessage = ({ data }) =>
+      data === SOCKET_MARKER
+        ? void accepted.then(() => markerEvents.dispatchEvent(new Event("mark")))
+        : forwardEvent(new MessageEvent("message", { data }));
   }).catch((cause) => Promise.reject(connectionLost(cause)));
   const close = (code?: number, reason?: string) => socket.close(code, reason);
   // Node's `WebSocket` doesn't expose response headers.

@@ -5,22 +5,22 @@ import {
   type HoldfastBinding,
 } from "../../../../packages/sdk/stores/durable-object/index.ts";
 import { callEach } from "./module-scope.ts";
-import { type Hold, hold } from "./observed-lease.ts";
+import { hold, type ObservedLease } from "./observed-lease.ts";
 
-export type InWorker = ReturnType<typeof inWorker>;
+export type InWorkerMethods = ReturnType<typeof inWorkerMethods>;
 
 /** All requests share one store, as in a real app. */
-let kept: Store | undefined;
+let sharedStore: Store | undefined;
 
 /** Operations whose clients run inside the Worker, using the real binding. */
-export function inWorker(
+export function inWorkerMethods(
   env: { readonly HOLDFAST: HoldfastBinding },
-  waitUntil: (work: Promise<unknown>) => void,
+  waitUntil: (promise: Promise<unknown>) => void,
 ) {
-  kept ??= durableObjectStore(env.HOLDFAST);
-  const store = kept;
+  sharedStore ??= durableObjectStore(env.HOLDFAST);
+  const store = sharedStore;
   return {
-    hold: (namespace: string, name: string, permits: number): Promise<Hold> =>
+    hold: (namespace: string, name: string, permits: number): Promise<ObservedLease> =>
       hold(createLocks({ store, namespace, waitUntil }), name, permits),
 
     /** Returns the ID of the call whose function ran. */

@@ -1,8 +1,8 @@
 import { expect, vi } from "vitest";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { durableObjectStore } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { callObject, type Forwarding, forwardingBinding } from "./binding.ts";
-import type { InWorker } from "./in-worker.ts";
+import { callObject, type ForwardingOptions, forwardingBinding } from "./binding.ts";
+import type { InWorkerMethods } from "./in-worker.ts";
 import type { Runtime } from "./runtime.ts";
 import type { WatchedObject, WatchMethod } from "./watched-object.ts";
 
@@ -10,27 +10,27 @@ import type { WatchedObject, WatchMethod } from "./watched-object.ts";
 export const START_MS = Date.UTC(2100, 0, 1);
 
 /** A generous timeout that catches hangs without failing slow tests. */
-export const PATIENCE = { timeout: 50_000, interval: 10 };
+export const WAIT_OPTIONS = { timeout: 50_000, interval: 10 };
 
 /** Creates a `durableObjectStore` in Node, backed by the objects in workerd. */
-export function objectStore(runtime: Runtime, forwarding?: Forwarding): Store {
+export function objectStore(runtime: Runtime, forwarding?: ForwardingOptions): Store {
   return durableObjectStore(forwardingBinding(runtime, forwarding));
 }
 
 /** Calls an `in-worker.ts` method in a separate request. */
-export function callInWorker<Method extends keyof InWorker>(
+export function callInWorker<Method extends keyof InWorkerMethods>(
   runtime: Runtime,
   method: Method,
-  ...args: Parameters<InWorker[Method]>
+  ...args: Parameters<InWorkerMethods[Method]>
 ) {
-  return callObject<Awaited<ReturnType<InWorker[Method]>>>(runtime, { method, args });
+  return callObject<Awaited<ReturnType<InWorkerMethods[Method]>>>(runtime, { method, args });
 }
 
 /** Exposes the named object's `WatchedObject` methods. */
-export function watch(
+export function objectControls(
   runtime: Runtime,
   object: string,
-  { now, evicts }: Pick<Forwarding, "now" | "evicts"> = {},
+  { now, evicts }: Pick<ForwardingOptions, "now" | "evicts"> = {},
 ) {
   const call = <Method extends WatchMethod>(method: Method, ...args: Parameters<WatchedObject[Method]>) =>
     callObject<Awaited<ReturnType<WatchedObject[Method]>>>(runtime, {
@@ -54,9 +54,9 @@ export function watch(
     async ring() {
       const { alarms } = await call("look");
       await call("ring");
-      await vi.waitFor(async () => expect((await call("look")).alarms).toBeGreaterThan(alarms), PATIENCE);
+      await vi.waitFor(async () => expect((await call("look")).alarms).toBeGreaterThan(alarms), WAIT_OPTIONS);
     },
     untilSockets: (count: number) =>
-      vi.waitFor(async () => expect((await call("look")).sockets).toBe(count), PATIENCE),
+      vi.waitFor(async () => expect((await call("look")).sockets).toBe(count), WAIT_OPTIONS),
   };
 }

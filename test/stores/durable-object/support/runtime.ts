@@ -52,16 +52,16 @@ const config :Workerd.Config = (
 
 /** Runs workerd for the current test file. */
 export function withRuntime(): Runtime {
-  let started: (Runtime & AsyncDisposable) | undefined;
+  let runtime: (Runtime & AsyncDisposable) | undefined;
   beforeAll(async () => {
-    started = await startRuntime();
+    runtime = await startRuntime();
   });
-  afterAll(() => started?.[Symbol.asyncDispose]());
-  const running = () => {
-    if (!started) throw new Error("workerd exists only while tests run");
-    return started;
+  afterAll(() => runtime?.[Symbol.asyncDispose]());
+  const requireRuntime = () => {
+    if (!runtime) throw new Error("workerd exists only while tests run");
+    return runtime;
   };
-  return { url: () => running().url(), killAndRestart: () => running().killAndRestart() };
+  return { url: () => requireRuntime().url(), killAndRestart: () => requireRuntime().killAndRestart() };
 }
 
 async function startRuntime(): Promise<Runtime & AsyncDisposable> {
@@ -92,19 +92,19 @@ async function startWorkerd(folder: string) {
   const args = ["serve", "config.capnp", "--experimental", "--control-fd=3"];
   const child = spawn(findWorkerd(), args, { cwd: folder, stdio: ["ignore", "ignore", "pipe", "pipe"] });
   reaper.watch(child.pid);
-  const ended = once(child, "close");
+  const exited = once(child, "close");
   let log = "";
   child.stderr?.on("data", (text) => {
     log += text;
   });
   const listening = once(createInterface(child.stdio[3] as Readable), "line");
-  const line = await Promise.race([listening, ended.then(() => undefined)]);
+  const line = await Promise.race([listening, exited.then(() => undefined)]);
   if (!line) throw new Error(`workerd did not start: ${log}`);
   return {
     url: `http://127.0.0.1:${JSON.parse(line[0]).port}`,
     async kill(): Promise<void> {
       child.kill("SIGKILL");
-      await ended;
+      await exited;
       reaper.watch(undefined);
       reaper.dismiss();
     },

@@ -8,11 +8,11 @@ import { jobLock, taskLock } from "../../../../packages/sdk/runs/commands/keys.t
 
 const HOUR_MS = 3_600_000;
 const TERMS = { ...UNQUEUED, ttlMs: HOUR_MS };
-const TIMES = { lockAtMostForMs: HOUR_MS, keepForMs: 24 * HOUR_MS };
+const DURATIONS = { lockAtMostForMs: HOUR_MS, keepForMs: 24 * HOUR_MS };
 const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null, host: null, metadata: null };
 
 /** Zero-pads the number so adding entries doesn't change a list's first page. */
-export const numbered = (number: number) => `filled-${String(number).padStart(5, "0")}`;
+export const seedId = (number: number) => `filled-${String(number).padStart(5, "0")}`;
 
 /** Starts a `once` call and a job run for each number. Each holds a lock and never finishes. */
 export async function fill(store: Store, namespace: string, from: number, to: number): Promise<void> {
@@ -20,11 +20,11 @@ export async function fill(store: Store, namespace: string, from: number, to: nu
   const once = onceCommands(store, namespace, undefined);
   const cron = storeCommands(store, namespace);
   for (let number = from; number < to; number++) {
-    const id = numbered(number);
+    const id = seedId(number);
     const claim = { attempt: id, owner: id };
     const task = { once: id };
-    const ask = { task, id, ...TIMES, fingerprint: "", awaitedAttempt: 0, shareFailure: false };
-    await once.acquireAndBegin(ask, mutex(taskLock(task)), claim, TERMS, "try", 0, {});
+    const request = { task, id, ...DURATIONS, fingerprint: "", awaitedAttempt: 0, shareFailure: false };
+    await once.acquireAndBegin(request, mutex(taskLock(task)), claim, TERMS, "try", 0, {});
 
     const grant = await locks.acquire(mutex(jobLock(id)), claim, TERMS, "try", 0, {});
     if (grant.status !== "granted") throw new Error(`the lock of ${id} is ${grant.status}`);
@@ -36,7 +36,7 @@ export async function fill(store: Store, namespace: string, from: number, to: nu
         round: 1,
         lock: "job",
         attempts: 1,
-        ...TIMES,
+        ...DURATIONS,
         lockAtLeastForMs: 0,
         ...UNSCHEDULED,
         fingerprint: "",
@@ -51,5 +51,5 @@ export async function fill(store: Store, namespace: string, from: number, to: nu
 /** Completes a `once` call for each number. */
 export async function fillFinished(store: Store, namespace: string, from: number, to: number): Promise<void> {
   const once = createOnce({ store, namespace, waitUntil() {} });
-  for (let number = from; number < to; number++) await once(numbered(number), () => number);
+  for (let number = from; number < to; number++) await once(seedId(number), () => number);
 }

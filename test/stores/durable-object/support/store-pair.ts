@@ -1,30 +1,35 @@
 import { expect } from "vitest";
 import { createDatabase } from "../../../../packages/sdk/stores/memory/database/database.ts";
-import { storeOver } from "../../../../packages/sdk/stores/memory/memory-store.ts";
-import { NAMESPACE, type Side, type Sides, subscribingSide } from "../../memory/differential/store-pair.ts";
-import { marks } from "./binding.ts";
-import { objectStore, START_MS, watch } from "./object.ts";
+import { createStoreFromDatabase } from "../../../../packages/sdk/stores/memory/memory-store.ts";
+import {
+  type ComparedStore,
+  NAMESPACE,
+  type StorePair,
+  withSubscriptions,
+} from "../../memory/differential/store-pair.ts";
+import { markerEvents } from "./binding.ts";
+import { objectControls, objectStore, START_MS } from "./object.ts";
 import type { Runtime } from "./runtime.ts";
 
-let objects = 0;
+let objectCount = 0;
 
 /** Creates an empty memory store and a new object sharing one clock. `evicts` evicts the object between commands. */
-export function emptySides(runtime: Runtime, evicts: boolean): Sides {
+export function createStorePair(runtime: Runtime, evicts: boolean): StorePair {
   const database = createDatabase();
-  const now = () => sides.now;
-  const sides: Sides = {
+  const now = () => pair.now;
+  const pair: StorePair = {
     now: START_MS,
-    memory: subscribingSide(storeOver(database, now)),
-    step: () => ({ database, namespace: NAMESPACE, now: sides.now }),
+    memory: withSubscriptions(createStoreFromDatabase(database, now)),
+    step: () => ({ database, namespace: NAMESPACE, now: pair.now }),
     server: objectSide(runtime, now, evicts),
   };
-  return sides;
+  return pair;
 }
 
-function objectSide(runtime: Runtime, now: () => number, evicts: boolean): Side {
-  const prefix = `${++objects} `;
-  const watched = watch(runtime, prefix + NAMESPACE, { now, evicts });
-  const side = subscribingSide(objectStore(runtime, { prefix, now, evicts }));
+function objectSide(runtime: Runtime, now: () => number, evicts: boolean): ComparedStore {
+  const prefix = `${++objectCount} `;
+  const controls = objectControls(runtime, prefix + NAMESPACE, { now, evicts });
+  const side = withSubscriptions(objectStore(runtime, { prefix, now, evicts }));
   const channels = new Set<string>();
   return {
     store: side.store,
@@ -32,25 +37,25 @@ function objectSide(runtime: Runtime, now: () => number, evicts: boolean): Side 
       await side.listen(channel, isOpen);
       if (isOpen) channels.add(channel);
       else channels.delete(channel);
-      await watched.untilSockets(channels.size);
+      await controls.untilSockets(channels.size);
     },
     async received() {
-      if (channels.size > 0) await untilMarked(channels.size, watched.mark);
+      if (channels.size > 0) await waitForMarkers(channels.size, controls.mark);
       return side.received();
     },
   };
 }
 
 /** Waits for each socket's marker. Sockets preserve order, so all earlier messages have arrived by then. */
-async function untilMarked(sockets: number, mark: () => Promise<number>): Promise<void> {
+async function waitForMarkers(socketCount: number, sendMarkers: () => Promise<number>): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
-  let missing = sockets;
-  const count = () => --missing === 0 && resolve();
-  marks.addEventListener("mark", count);
+  let remaining = socketCount;
+  const onMarker = () => --remaining === 0 && resolve();
+  markerEvents.addEventListener("mark", onMarker);
   try {
-    expect(await mark()).toBe(sockets);
+    expect(await sendMarkers()).toBe(socketCount);
     await promise;
   } finally {
-    marks.removeEventListener("mark", count);
+    markerEvents.removeEventListener("mark", onMarker);
   }
 }

@@ -2,11 +2,11 @@ import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/i
 import type { ObjectState, Socket } from "../../../../packages/sdk/stores/durable-object/platform.ts";
 import { commandChannels } from "../../../../packages/sdk/stores/durable-object/sockets.ts";
 import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/stored-database.ts";
-import { ensureSweep } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
-import { commandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
+import { ensureSweepScheduled } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
+import { createCommandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
 import { execute } from "../../../../packages/sdk/stores/memory/commands.ts";
 import { fill, fillFinished } from "./seed-data.ts";
-import { type Call, MARK, WATCH_URL } from "./worker-messages.ts";
+import { type Call, SOCKET_MARKER, WATCH_URL } from "./worker-messages.ts";
 
 interface Cursor {
   readonly rowsRead: number;
@@ -27,7 +27,7 @@ type State = ObjectState & {
 };
 
 /** Statistics across all instances of an object. */
-interface Tally {
+interface ObjectStats {
   instances: number;
   alarms: number;
   /** Collected from `takeRows` until the next `fill`. */
@@ -36,28 +36,28 @@ interface Tally {
 
 export type WatchMethod = Exclude<keyof WatchedObject, keyof HoldfastObject>;
 
-const tallies = new Map<string, Tally>();
+const statsById = new Map<string, ObjectStats>();
 const realNow = Date.now;
 
 /** `HoldfastObject` with extra methods for tests. */
 export class WatchedObject extends HoldfastObject {
   readonly #state: State;
-  readonly #tally: Tally;
+  readonly #stats: ObjectStats;
   readonly #exec: Sql["exec"];
 
   constructor(state: State) {
-    const tally = tallies.get(String(state.id)) ?? { instances: 0, alarms: 0 };
-    tallies.set(String(state.id), tally);
-    tally.instances++;
+    const stats = statsById.get(String(state.id)) ?? { instances: 0, alarms: 0 };
+    statsById.set(String(state.id), stats);
+    stats.instances++;
     const sql: Sql = state.storage.sql;
     const exec = sql.exec.bind(sql);
     sql.exec = (...request) => {
       const cursor = exec(...request);
-      tally.cursors?.push(cursor);
+      stats.cursors?.push(cursor);
       return cursor;
     };
     super(state);
-    [this.#state, this.#tally, this.#exec] = [state, tally, exec];
+    [this.#state, this.#stats, this.#exec] = [state, stats, exec];
   }
 
   override async fetch(request: Request): Promise<Response> {
@@ -69,11 +69,11 @@ export class WatchedObject extends HoldfastObject {
 
   override async alarm(): Promise<void> {
     await super.alarm();
-    this.#tally.alarms++;
+    this.#stats.alarms++;
   }
 
   async look() {
-    const { instances, alarms } = this.#tally;
+    const { instances, alarms } = this.#stats;
     const tables = this.#exec(
       "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB '_cf_*'",
     ).toArray();
@@ -96,8 +96,8 @@ export class WatchedObject extends HoldfastObject {
 
   /** Counts rows read and written since the last call, as Cloudflare bills them. */
   takeRows() {
-    const { cursors = [] } = this.#tally;
-    this.#tally.cursors = [];
+    const { cursors = [] } = this.#stats;
+    this.#stats.cursors = [];
     const sum = (key: "rowsRead" | "rowsWritten") => cursors.reduce((rows, cursor) => rows + cursor[key], 0);
     return { read: sum("rowsRead"), written: sum("rowsWritten") };
   }
@@ -106,12 +106,12 @@ export class WatchedObject extends HoldfastObject {
   async fill(namespace: string, from: number, to: number, isFinished: boolean): Promise<void> {
     const { storage } = this.#state;
     // Retaining this many cursors would cause garbage collection pauses in workerd.
-    delete this.#tally.cursors;
+    delete this.#stats.cursors;
     const database = new StoredDatabase(storage, commandChannels(this.#state));
-    const store = commandStore("fill()", async (call) => execute(database, Date.now(), call));
+    const store = createCommandStore("fill()", async (call) => execute(database, Date.now(), call));
     await (isFinished ? fillFinished : fill)(store, namespace, from, to);
     database.save();
-    await ensureSweep(storage, Date.now());
+    await ensureSweepScheduled(storage, Date.now());
   }
 
   /** Clears storage without restarting the instance. */
@@ -134,10 +134,10 @@ export class WatchedObject extends HoldfastObject {
     };
   }
 
-  /** Sends `MARK` to every open socket and returns the socket count. */
+  /** Sends `SOCKET_MARKER` to every open socket and returns the socket count. */
   mark(): number {
     const sockets = this.#openSockets();
-    for (const socket of sockets) socket.send(MARK);
+    for (const socket of sockets) socket.send(SOCKET_MARKER);
     return sockets.length;
   }
 

@@ -13,17 +13,17 @@ export interface Call {
 }
 
 /** The result of a `fetch` call. */
-export interface Fetched {
+export interface SerializedResponse {
   readonly status: number;
   readonly headers: [string, string][];
   readonly text: string;
 }
 
 /** `error` includes Cloudflare's properties that indicate whether to retry. */
-export type Answer = { readonly result?: unknown } | { readonly error: { readonly message: string } };
+export type CallOutcome = { readonly result?: unknown } | { readonly error: { readonly message: string } };
 
 /** The URL for `WatchedObject` method calls. */
 export const WATCH_URL = "https://watch.invalid/";
 
 /** Sent by `WatchedObject.mark` and never delivered to a store. */
-export const MARK = "the test's mark";
+export const SOCKET_MARKER = "the test's mark";

@@ -2,8 +2,8 @@
 // @ts-expect-error Only workerd has this module, with the flag `unsafe_module`.
 import unsafe from "workerd:unsafe";
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { type InWorker, inWorker } from "./in-worker.ts";
-import { type Answer, type Call, type Fetched, WATCH_URL } from "./worker-messages.ts";
+import { type InWorkerMethods, inWorkerMethods } from "./in-worker.ts";
+import { type Call, type CallOutcome, type SerializedResponse, WATCH_URL } from "./worker-messages.ts";
 
 export { WatchedObject } from "./watched-object.ts";
 export { Counter, WithoutFetch, WithoutSqlite } from "./wrong-classes.ts";
@@ -15,13 +15,13 @@ interface Env {
 }
 
 interface Context {
-  waitUntil(work: Promise<unknown>): void;
+  waitUntil(promise: Promise<unknown>): void;
 }
 
 // The objects share this isolate, so this also overrides their clock.
 const realNow = Date.now;
-let stoppedAt: number | undefined;
-Date.now = () => stoppedAt ?? realNow();
+let frozenNow: number | undefined;
+Date.now = () => frozenNow ?? realNow();
 
 export default {
   async fetch(request: Request, env: Env, context: Context): Promise<Response> {
@@ -30,30 +30,30 @@ export default {
       const { object = "", url = "", headers = "" } = Object.fromEntries(searchParams);
       return env.HOLDFAST.getByName(object).fetch(url, { headers: JSON.parse(headers) });
     }
-    const answer: Answer = await execute(await request.json(), env, context).then(
+    const outcome: CallOutcome = await execute(await request.json(), env, context).then(
       (result) => ({ result }),
       (error) => ({ error: { ...error, name: error.name, message: error.message } }),
     );
-    return Response.json(answer);
+    return Response.json(outcome);
   },
 };
 
 async function execute(call: Call, env: Env, context: Context): Promise<unknown> {
   const { object, method, args } = call;
-  stoppedAt = call.now;
+  frozenNow = call.now;
   if (object === undefined) {
-    const methods = inWorker(env, (work) => context.waitUntil(work));
-    return (methods[method as keyof InWorker] as Method)(...args);
+    const methods = inWorkerMethods(env, (promise) => context.waitUntil(promise));
+    return (methods[method as keyof InWorkerMethods] as Method)(...args);
   }
   const stub = env.HOLDFAST.getByName(object);
   const result =
     method === "fetch"
-      ? await read(await stub.fetch(...(args as [string, RequestInit])))
+      ? await serializeResponse(await stub.fetch(...(args as [string, RequestInit])))
       : await (await stub.fetch(WATCH_URL, { method: "POST", body: JSON.stringify(call) })).json();
   if (call.evicts) await unsafe.evict(stub, { webSockets: "hibernate" });
   return result;
 }
 
-async function read(response: Response): Promise<Fetched> {
+async function serializeResponse(response: Response): Promise<SerializedResponse> {
   return { status: response.status, headers: [...response.headers], text: await response.text() };
 }

@@ -14,9 +14,9 @@ import {
   isAbsent,
   listQueue,
 } from "../../../../packages/sdk/stores/memory/lock/queue.ts";
-import { Disagreement } from "./compare.ts";
-import type { LockTrial } from "./locks/sequence-state.ts";
-import { NAMESPACE, type Sides } from "./store-pair.ts";
+import { MismatchError } from "./compare.ts";
+import type { LockSequenceState } from "./locks/sequence-state.ts";
+import { NAMESPACE, type StorePair } from "./store-pair.ts";
 
 // The allowed differences between the Lua scripts and the memory store. Everything else must match.
 
@@ -24,23 +24,23 @@ import { NAMESPACE, type Sides } from "./store-pair.ts";
 //    expiration would cost extra commands, but never expires it early.
 
 /** Deletes server keys for data the memory store has dropped. @throws Disagreement if a key has no TTL. */
-export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
+export function deleteOnServer({ call }: StorePair, keys: readonly string[]): void {
   if (!call || keys.length === 0 || call("EXISTS", ...keys) === 0) return;
   for (const key of keys) {
-    if (call("PTTL", key) === -1) throw new Disagreement(`The key ${key} has no TTL.`);
+    if (call("PTTL", key) === -1) throw new MismatchError(`The key ${key} has no TTL.`);
     call("DEL", key);
   }
 }
 
 /** How much longer the server reports a stopped job's schedule. The test clock skips this period. */
-export const SCHEDULE_SPARE_MS = 900_000;
+export const SCHEDULE_GRACE_MS = 900_000;
 
 /** Whether a request retries an attempt or call that the memory store no longer tracks. Such requests aren't sent. */
-export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
-  const lock = trial.lock(name);
+export function isUntrackedRetry(state: LockSequenceState, name: string, id: string): boolean {
+  const lock = state.lock(name);
   if (lock?.outcomes.has(id)) return false;
-  const isCancelled = (lock?.cancelled.get(id) ?? 0) > trial.sides.now;
-  return trial.outcomes.has(`${name} ${id}`) || (trial.cancelled.has(`${name} ${id}`) && !isCancelled);
+  const isCanceled = (lock?.cancelled.get(id) ?? 0) > state.sides.now;
+  return state.outcomes.has(`${name} ${id}`) || (state.cancelled.has(`${name} ${id}`) && !isCanceled);
 }
 
 // 2. Batches. The memory store serves all waiters that fit in one step. A script serves a limited number and leaves the
@@ -48,12 +48,12 @@ export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
 //    No sequence has that many, so test/lua/interrupted/command-limits.test.ts covers that limit.
 
 /** The smallest batch size, used when a script operates on two locks. */
-export const BATCH = 6;
+export const MIN_BATCH_SIZE = 6;
 
 /** Runs extra scripts to serve the remaining batches, as a waiter told to poll would. */
-export async function finishBatches({ server }: Sides, name: string, waiters: number): Promise<void> {
+export async function finishBatches({ server }: StorePair, name: string, waiters: number): Promise<void> {
   const commands = lockCommands(server.store, NAMESPACE, undefined);
-  for (let served = 0; served < waiters; served += BATCH) await commands.inspect(name, 1, {});
+  for (let served = 0; served < waiters; served += MIN_BATCH_SIZE) await commands.inspect(name, 1, {});
 }
 
 // 3. Detecting absent waiters. The memory store knows which leases are reservations and which waiters are subscribed or
@@ -67,18 +67,22 @@ export async function finishBatches({ server }: Sides, name: string, waiters: nu
 // simulation covers frozen clients.
 
 /** The waiter that polls after a lease has expired. */
-export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefined {
-  const step = trial.sides.step();
-  return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(trial, waiter));
+export function firstLiveWaiter(state: LockSequenceState, lock: Lock): Waiter | undefined {
+  const step = state.sides.step();
+  return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(state, waiter));
 }
 
-/** Finds a waiter to cancel before the clock advances to `then`, because the stores might treat it differently. */
-export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): Waiter | undefined {
+/** Finds a waiter to cancel before the clock advances to `targetTime`, because the stores might treat it differently. */
+export function findAmbiguousWaiter(
+  state: LockSequenceState,
+  lock: Lock,
+  targetTime: number,
+): Waiter | undefined {
   const queue = listQueue(lock);
-  const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= then);
+  const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= targetTime);
   const looksReserved = (fence: number, expiresAt: number) =>
     expiresAt - Math.floor(fence / 1000) <= (queue[0]?.terms.claimMs ?? 0);
-  const isClear =
+  const isUnambiguous =
     lock.kind === "mutex" &&
     queue[0]?.terms.channel !== undefined &&
     expiring.every(
@@ -87,10 +91,14 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
     );
   return lock.waiters.find((waiter) => {
     // The scripts only keep a skipped waiter's position for a limited time.
-    if (waiter.isSkipped) return then - waiter.askedAt > 60_000;
+    if (waiter.isSkipped) return targetTime - waiter.askedAt > 60_000;
     if (expiring.length === 0) return false;
-    if (hasTimedOut(waiter, then)) return queue.length >= BATCH || queue.some((one) => isDead(trial, one));
-    return isDead(trial, waiter) && !(isClear && isAbsent({ ...trial.sides.step(), now: then }, waiter));
+    if (hasTimedOut(waiter, targetTime))
+      return queue.length >= MIN_BATCH_SIZE || queue.some((queued) => isDead(state, queued));
+    return (
+      isDead(state, waiter) &&
+      !(isUnambiguous && isAbsent({ ...state.sides.step(), now: targetTime }, waiter))
+    );
   });
 }
 
@@ -98,13 +106,13 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
  * A skipped waiter returning to an empty queue gets a new ticket from the scripts but keeps its old one in the memory
  * store.
  */
-export function returnsToEmptyQueue(trial: LockTrial, name: string, attempt: string): boolean {
-  const lock = trial.lock(name);
+export function returnsToEmptyQueue(state: LockSequenceState, name: string, attempt: string): boolean {
+  const lock = state.lock(name);
   if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
-  return lock.holders.length === 0 || listQueue(lock).every((waiter) => hasTimedOut(waiter, trial.sides.now));
+  return lock.holders.length === 0 || listQueue(lock).every((waiter) => hasTimedOut(waiter, state.sides.now));
 }
 
-function isDead({ sides }: LockTrial, { terms }: Waiter): boolean {
+function isDead({ sides }: LockSequenceState, { terms }: Waiter): boolean {
   return terms.channel !== undefined && !hasSubscriber(sides.step(), terms.channel);
 }
 

@@ -8,25 +8,25 @@ import {
   type ReadFile,
   readFile,
 } from "../../../../scripts/lua/sources.ts";
-import { Disagreement } from "./compare.ts";
-import { type RedisSides, startSides } from "./store-pair.ts";
+import { MismatchError } from "./compare.ts";
+import { type RedisStorePair, startStorePair } from "./store-pair.ts";
 
 // Runs each script on two servers, with and without its fast path. Both must issue identical commands in the same order
 // and return the same reply, so they leave the same bytes and TTLs wherever they're interrupted.
 
 const FAST_PATH = pathOfModule("locks.fast-path");
-const READ = "local function read()\n";
-const GENERAL_READ = "function Lock.read(keys, kind, capacity)\n";
+const FAST_READ_HEADER = "local function read()\n";
+const GENERAL_READ_HEADER = "function Lock.read(keys, kind, capacity)\n";
 
-/** Replaces `find`, which must occur exactly once. */
-export function replaceOnce(text: string, find: string, replacement: string): string {
-  if (text.split(find).length !== 2)
-    throw new Error(`the Lua does not have exactly one ${JSON.stringify(find)}`);
-  return text.replace(find, () => replacement);
+/** Replaces `search`, which must occur exactly once. */
+export function replaceOnce(text: string, search: string, replacement: string): string {
+  if (text.split(search).length !== 2)
+    throw new Error(`the Lua does not have exactly one ${JSON.stringify(search)}`);
+  return text.replace(search, () => replacement);
 }
 
 /** The wrapped script returns `[reply, commands as string arrays, 1 if the general path read a lock]`. */
-const traced = (source: string) => `
+const withTracing = (source: string) => `
 local commands, is_general, real = {}, 0, redis
 local function noting(call)
   return function(...)
@@ -48,7 +48,7 @@ return { reply, commands, is_general }`;
 function buildScripts(read: ReadFile): Map<string, Script> {
   const link = createLinker((path) =>
     path === pathOfModule("locks.lock")
-      ? replaceOnce(read(path), GENERAL_READ, `${GENERAL_READ}note_general_way()\n`)
+      ? replaceOnce(read(path), GENERAL_READ_HEADER, `${GENERAL_READ_HEADER}note_general_way()\n`)
       : read(path),
   );
   const scripts = new Map<string, Script>();
@@ -56,58 +56,60 @@ function buildScripts(read: ReadFile): Map<string, Script> {
     const parts = link(path);
     if (!parts.some(({ origins }) => origins.some((origin) => origin.path === FAST_PATH))) continue;
     const name = path.replace(/^.*\/|\.lua$/g, "");
-    const source = traced(parts.map(({ text }) => text).join(""));
+    const source = withTracing(parts.map(({ text }) => text).join(""));
     const digest = createHash("sha1").update(source).digest("hex");
     scripts.set(name, { name, source, digest, keyLockingDigest: digest });
   }
   return scripts;
 }
 
-export interface BothWays {
+export interface FastPathPair {
   /** Sides for the differential test. `server` wraps both servers and fails if they differ. */
-  emptySides(): RedisSides;
+  emptySides(): RedisStorePair;
   /** How many requests the fast path handled, per script. */
-  readonly answered: ReadonlyMap<string, number>;
+  readonly fastPathHits: ReadonlyMap<string, number>;
 }
 
 /** The returned function builds the fast-path scripts from the files that `read` returns. */
-export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
-  const [emptyFast, emptyGeneral] = [await startSides(), await startSides()];
+export async function startFastPathPair(): Promise<(read?: ReadFile) => FastPathPair> {
+  const [createFastPair, createGeneralPair] = [await startStorePair(), await startStorePair()];
   const generalScripts = buildScripts((path) =>
-    path === FAST_PATH ? replaceOnce(readFile(path), READ, `${READ}do return nil end\n`) : readFile(path),
+    path === FAST_PATH
+      ? replaceOnce(readFile(path), FAST_READ_HEADER, `${FAST_READ_HEADER}do return nil end\n`)
+      : readFile(path),
   );
 
   return (read = readFile) => {
     const fastScripts = buildScripts(read);
-    const answered = new Map([...fastScripts.keys()].map((name) => [name, 0]));
+    const fastPathHits = new Map([...fastScripts.keys()].map((name) => [name, 0]));
 
-    function emptySides(): RedisSides {
-      const [sides, general] = [emptyFast(), emptyGeneral()];
+    function emptySides(): RedisStorePair {
+      const [sides, general] = [createFastPair(), createGeneralPair()];
       const fast = { ...sides };
 
       async function run(script: Script, keys: readonly string[], args: readonly string[]): Promise<Reply> {
         general.now = sides.now;
         const { name } = script;
         const expected = await general.server.store.run(generalScripts.get(name) ?? script, keys, args);
-        const got = await fast.server.store.run(fastScripts.get(name) ?? script, keys, args);
-        if (!fastScripts.has(name)) return got;
-        const [reply = null, commands, isGeneral] = got as Reply[];
-        const record = ({ call }: RedisSides) =>
-          ["DUMP", "PEXPIRETIME"].map((what) => call(what, keys[0] ?? ""));
-        const ways = {
-          fast: [reply, commands, record(fast)],
-          general: [...(expected as Reply[]).slice(0, 2), record(general)],
+        const actual = await fast.server.store.run(fastScripts.get(name) ?? script, keys, args);
+        if (!fastScripts.has(name)) return actual;
+        const [reply = null, commands, isGeneral] = actual as Reply[];
+        const dumpRecord = ({ call }: RedisStorePair) =>
+          ["DUMP", "PEXPIRETIME"].map((commandName) => call(commandName, keys[0] ?? ""));
+        const results = {
+          fast: [reply, commands, dumpRecord(fast)],
+          general: [...(expected as Reply[]).slice(0, 2), dumpRecord(general)],
         };
-        if (JSON.stringify(ways.fast) !== JSON.stringify(ways.general))
-          throw new Disagreement(`The two ways of ${name} differ: ${JSON.stringify(ways)}`);
+        if (JSON.stringify(results.fast) !== JSON.stringify(results.general))
+          throw new MismatchError(`The two ways of ${name} differ: ${JSON.stringify(results)}`);
         const hasSaved = (commands as string[][]).some(
           ([command, key]) => command === "SET" && key === keys[0],
         );
-        if (hasSaved && !isGeneral) answered.set(name, (answered.get(name) ?? 0) + 1);
+        if (hasSaved && !isGeneral) fastPathHits.set(name, (fastPathHits.get(name) ?? 0) + 1);
         return reply;
       }
 
-      const both: Pick<RedisSides, "server" | "call"> = {
+      const overrides: Pick<RedisStorePair, "server" | "call"> = {
         server: {
           store: { run },
           async listen(channel, isOpen) {
@@ -122,8 +124,8 @@ export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
           return fast.call(...command);
         },
       };
-      return Object.assign(sides, both);
+      return Object.assign(sides, overrides);
     }
-    return { emptySides, answered };
+    return { emptySides, fastPathHits };
   };
 }

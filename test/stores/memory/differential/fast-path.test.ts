@@ -6,7 +6,7 @@ import * as ofCron from "../../../../packages/sdk/cron/commands/scripts.generate
 import * as ofOnce from "../../../../packages/sdk/once/commands/scripts.generated.ts";
 import { readFile } from "../../../../scripts/lua/sources.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
-import { type BothWays, replaceOnce, startBothWays } from "./fast-path-pair.ts";
+import { type FastPathPair, replaceOnce, startFastPathPair } from "./fast-path-pair.ts";
 
 // The differential test (seeds.ts) compares the fast and general paths in every state it reaches. This file adds edge
 // cases that random moves rarely hit and records that only other versions write. Each differs from a plain record in
@@ -121,7 +121,7 @@ const REQUESTS: readonly Request[] = [
 ];
 
 /** Runs every request against every record, including a missing one. Rejects if the two paths differ. */
-async function tryAll({ emptySides }: BothWays): Promise<void> {
+async function tryAll({ emptySides }: FastPathPair): Promise<void> {
   for (const record of [undefined, ...listRecords(emptySides().now)])
     for (const [script, moreKeys, args] of REQUESTS) {
       const { call, server } = emptySides();
@@ -131,20 +131,20 @@ async function tryAll({ emptySides }: BothWays): Promise<void> {
     }
 }
 
-let build: Awaited<ReturnType<typeof startBothWays>>;
+let build: Awaited<ReturnType<typeof startFastPathPair>>;
 beforeAll(async () => {
-  build = await startBothWays();
+  build = await startFastPathPair();
 });
 
 describe("the Lua scripts' fast path", () => {
   it("is used by each tested script, and produces the same commands and reply as the general path", async () => {
     const bothWays = build();
     await tryAll(bothWays);
-    for (const [{ name }] of REQUESTS) expect(bothWays.answered.get(name), name).toBeGreaterThan(3);
+    for (const [{ name }] of REQUESTS) expect(bothWays.fastPathHits.get(name), name).toBeGreaterThan(3);
   });
 
   it("is used again after a lock delay has passed", async () => {
-    const { emptySides, answered } = build();
+    const { emptySides, fastPathHits: answered } = build();
     const { call, server, now } = emptySides();
     call("SET", "{n}", `mutex 1 0 ${FENCE} 5 0 - - 0 - - expired 0 ${now - 1} 0 0 0 -`);
     await server.store.run(scripts.acquireScript, [...KEYS, "{n}:gone:mine"], acquire({}).map(String));

@@ -1,50 +1,57 @@
 import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/first-command.ts";
-import { firsts } from "../../../../packages/sdk/stores/memory/first.ts";
-import { agree, drawJump, drawWeighted, type Move, type Subject, sendToBoth } from "./compare.ts";
-import { NAMESPACE, type Sides } from "./store-pair.ts";
+import { firstsTable } from "../../../../packages/sdk/stores/memory/first.ts";
+import {
+  assertSame,
+  type CommandSuite,
+  type Operation,
+  pickClockAdvance,
+  pickWeighted,
+  sendToBoth,
+} from "./compare.ts";
+import { NAMESPACE, type StorePair } from "./store-pair.ts";
 
 const KEYS = ["poll", "{poll}", "a mail"];
 
-export const first: Subject<Sides> = {
-  begin: (sides) => sides,
-  drawer(random) {
-    const sent: Move<Sides>[] = [];
+export const isFirstSuite: CommandSuite<StorePair> = {
+  begin: (pair) => pair,
+  createGenerator(random) {
+    const sentOperations: Operation<StorePair>[] = [];
 
-    function drawCall(): Move<Sides> {
+    function generateCall(): Operation<StorePair> {
       const forMs = random.pick([10, 500, 600_000]);
-      const move = send({ key: random.pick(KEYS), callId: `call-${sent.length + 1}`, forMs });
-      sent.push(move);
-      return move;
+      const operation = send({ key: random.pick(KEYS), callId: `call-${sentOperations.length + 1}`, forMs });
+      sentOperations.push(operation);
+      return operation;
     }
 
-    function next(sides: Sides): Move<Sides> {
-      const step = sides.step();
-      const deadlines = KEYS.map((key) => firsts(step).get(key)?.keptUntil ?? 0);
-      return drawWeighted(random, [
-        [4, drawCall],
-        [sent.length > 0 ? 3 : 0, () => random.pick(sent.slice(-8))],
-        [3, () => pass(drawJump(random, step.now, deadlines))],
+    function next(pair: StorePair): Operation<StorePair> {
+      const step = pair.step();
+      const deadlines = KEYS.map((key) => firstsTable(step).get(key)?.keptUntil ?? 0);
+      return pickWeighted(random, [
+        [4, generateCall],
+        [sentOperations.length > 0 ? 3 : 0, () => random.pick(sentOperations.slice(-8))],
+        [3, () => advanceTime(pickClockAdvance(random, step.now, deadlines))],
       ])();
     }
     return { next };
   },
 };
 
-function send(request: FirstRequest): Move<Sides> {
+function send(request: FirstRequest): Operation<StorePair> {
   return {
     text: `${request.key}: ${request.callId} for ${request.forMs} ms`,
-    async play(sides) {
-      const replies = await sendToBoth(sides, ({ store }) => firstCommand(store, NAMESPACE)(request, {}));
-      agree("the replies", ...replies);
+    async run(pair) {
+      const replies = await sendToBoth(pair, ({ store }) => firstCommand(store, NAMESPACE)(request, {}));
+      assertSame("the replies", ...replies);
     },
   };
 }
 
-function pass(ms: number): Move<Sides> {
+function advanceTime(ms: number): Operation<StorePair> {
   return {
     text: `${ms} ms pass`,
-    async play(sides) {
-      sides.now += ms;
+    async run(pair) {
+      pair.now += ms;
     },
   };
 }

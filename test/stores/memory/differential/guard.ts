@@ -3,23 +3,30 @@ import {
   type GuardRequest,
   guardCommand,
 } from "../../../../packages/sdk/core/commands/guard-command.ts";
-import { fences, values } from "../../../../packages/sdk/stores/memory/guard.ts";
-import { agree, drawJump, drawWeighted, type Move, type Subject, sendToBoth } from "./compare.ts";
-import type { Sides } from "./store-pair.ts";
+import { fencesTable, valuesTable } from "../../../../packages/sdk/stores/memory/guard.ts";
+import {
+  assertSame,
+  type CommandSuite,
+  type Operation,
+  pickClockAdvance,
+  pickWeighted,
+  sendToBoth,
+} from "./compare.ts";
+import type { StorePair } from "./store-pair.ts";
 
 const KEYS = ["cart", "balance"];
 const WRITERS = ["first", "second", "third"];
 
-export const guard: Subject<Sides> = {
-  begin: (sides) => sides,
-  drawer(random) {
-    const sent: Move<Sides>[] = [];
+export const guardSuite: CommandSuite<StorePair> = {
+  begin: (pair) => pair,
+  createGenerator(random) {
+    const sentOperations: Operation<StorePair>[] = [];
     let latestFence = 3;
 
-    function drawRequest(): Move<Sides> {
+    function generateRequest(): Operation<StorePair> {
       if (random.chance(0.2)) latestFence++;
       const key = random.pick(KEYS);
-      const number = sent.length + 1;
+      const number = sentOperations.length + 1;
       const action = random.pick<GuardAction>([
         { type: "get" },
         { type: "delete" },
@@ -28,7 +35,7 @@ export const guard: Subject<Sides> = {
       ]);
       const fence = latestFence - random.pick([0, 0, 0, 1, 2]);
       const keepMs = random.pick([60_000, 86_400_000]);
-      const move = send({
+      const operation = send({
         key,
         fenceKey: `{${key}}:fence`,
         keepMs,
@@ -37,41 +44,41 @@ export const guard: Subject<Sides> = {
         number,
         action,
       });
-      sent.push(move);
-      return move;
+      sentOperations.push(operation);
+      return operation;
     }
 
-    function next(sides: Sides): Move<Sides> {
-      const step = sides.step();
-      const stored = KEYS.flatMap((key) => [fences(step).get(key), values(step).get(key)]);
-      const deadlines = stored.map((one) => one?.keptUntil ?? 0);
-      return drawWeighted(random, [
-        [6, drawRequest],
-        [sent.length > 0 ? 2 : 0, () => random.pick(sent.slice(-8))],
-        [2, () => pass(drawJump(random, step.now, deadlines))],
+    function next(pair: StorePair): Operation<StorePair> {
+      const step = pair.step();
+      const stored = KEYS.flatMap((key) => [fencesTable(step).get(key), valuesTable(step).get(key)]);
+      const deadlines = stored.map((entry) => entry?.keptUntil ?? 0);
+      return pickWeighted(random, [
+        [6, generateRequest],
+        [sentOperations.length > 0 ? 2 : 0, () => random.pick(sentOperations.slice(-8))],
+        [2, () => advanceTime(pickClockAdvance(random, step.now, deadlines))],
       ])();
     }
     return { next };
   },
 };
 
-function send(request: GuardRequest): Move<Sides> {
+function send(request: GuardRequest): Operation<StorePair> {
   const { key, action, fence, writer, number, keepMs } = request;
   return {
     text: `${key}: ${JSON.stringify(action)} with token ${fence}, number ${number} of ${writer}, keepMs ${keepMs}`,
-    async play(sides) {
-      agree("the replies", ...(await sendToBoth(sides, ({ store }) => guardCommand(store)(request, {}))));
-      if (sides.call)
-        agree("the values", values(sides.step()).get(key)?.text ?? null, sides.call("GET", key));
+    async run(pair) {
+      assertSame("the replies", ...(await sendToBoth(pair, ({ store }) => guardCommand(store)(request, {}))));
+      if (pair.call)
+        assertSame("the values", valuesTable(pair.step()).get(key)?.text ?? null, pair.call("GET", key));
     },
   };
 }
 
-function pass(ms: number): Move<Sides> {
+function advanceTime(ms: number): Operation<StorePair> {
   return {
     text: `${ms} ms pass`,
-    async play(sides) {
-      sides.now += ms;
+    async run(pair) {
+      pair.now += ms;
     },
   };
 }

@@ -2,16 +2,16 @@ import { expect, it } from "vitest";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { type Target, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
-import { NAMESPACE, type RedisSides, type Side, startSides } from "./store-pair.ts";
+import { type ComparedStore, NAMESPACE, type RedisStorePair, startStorePair } from "./store-pair.ts";
 
 const CLAIM_MS = 2000;
 const GRANTED = { status: "granted", remainingMs: 60_000 };
 const FIRST_IN_QUEUE = { status: "queued", place: 1 };
-const freshSides = await startSides();
+const freshSides = await startStorePair();
 
 const claim = (attempt: string) => ({ attempt, owner: attempt });
 
-function ask(sides: RedisSides, store: Store, attempt: string, weight: number) {
+function ask(sides: RedisStorePair, store: Store, attempt: string, weight: number) {
   const target: Target = { name: "pool", kind: "semaphore", capacity: 2, weight, mode: "shared" };
   const terms = { ...UNQUEUED, ttlMs: 60_000, claimMs: CLAIM_MS, channel: attempt, nonce: attempt };
   sides.now++;
@@ -19,7 +19,7 @@ function ask(sides: RedisSides, store: Store, attempt: string, weight: number) {
 }
 
 /** Leaves one of two permits free, "unheard" skipped, and "heavy" waiting for both. */
-async function skipWaiter(sides: RedisSides, { store, listen }: Side): Promise<void> {
+async function skipWaiter(sides: RedisStorePair, { store, listen }: ComparedStore): Promise<void> {
   for (const attempt of ["stays", "leaves", "dead", "unheard"]) await ask(sides, store, attempt, 1);
   await listen("heavy", true);
   await ask(sides, store, "heavy", 2);
@@ -30,7 +30,7 @@ async function skipWaiter(sides: RedisSides, { store, listen }: Side): Promise<v
 }
 
 /** A store whose scripts fail after running `commands` Redis commands. */
-function stoppingAfter({ call }: RedisSides, commands: number): Store {
+function stoppingAfter({ call }: RedisStorePair, commands: number): Store {
   const prelude = `
     local real, left = redis, ${commands}
     local function counted(send)

@@ -1,29 +1,29 @@
 import { beforeAll, expect, it } from "vitest";
 import { compareStores } from "./compare.ts";
-import { startBothWays } from "./fast-path-pair.ts";
-import type { Sides } from "./store-pair.ts";
-import { SUBJECTS } from "./subjects.ts";
+import { startFastPathPair } from "./fast-path-pair.ts";
+import type { StorePair } from "./store-pair.ts";
+import { SUITES } from "./subjects.ts";
 
 /**
  * Registers a differential test per subject. Scripts with a fast path also run without it in every state reached. Set
  * `HOLDFAST_PROPERTY_SEED=7` for different sequences.
  */
 export function compareSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
-  const first = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
-  let emptySides: () => Sides;
+  const firstSeed = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
+  let emptySides: () => StorePair;
   beforeAll(async () => {
-    ({ emptySides } = (await startBothWays())());
+    ({ emptySides } = (await startFastPathPair())());
   });
 
-  it.each(Object.entries(SUBJECTS))(
+  it.each(Object.entries(SUITES))(
     `%s: the Lua scripts match the memory store over ${count} sequences of ${length} random operations`,
     { timeout: 600_000 },
-    async (_, subject) => {
-      for (let seed = first; seed < first + count; seed++) {
-        const report = await compareStores(subject, emptySides, seed, length);
+    async (_, suite) => {
+      for (let seed = firstSeed; seed < firstSeed + count; seed++) {
+        const report = await compareStores(suite, emptySides, seed, length);
         if (report) expect.fail(report);
       }
-      if (mustReachAll) expect([...(subject.unreached ?? [])]).toEqual([]);
+      if (mustReachAll) expect([...(suite.unreached ?? [])]).toEqual([]);
     },
   );
 }

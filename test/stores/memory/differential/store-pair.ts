@@ -1,13 +1,16 @@
 import { bootValkey, type ValkeyConnection } from "../../../../packages/dev/testing/simulation/valkey.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
-import { createDatabase, type Step } from "../../../../packages/sdk/stores/memory/database/database.ts";
-import { storeOver } from "../../../../packages/sdk/stores/memory/memory-store.ts";
+import {
+  type CommandContext,
+  createDatabase,
+} from "../../../../packages/sdk/stores/memory/database/database.ts";
+import { createStoreFromDatabase } from "../../../../packages/sdk/stores/memory/memory-store.ts";
 
 export const NAMESPACE = "judged";
 const START_MS = Date.UTC(2030, 0, 1);
 
 /** One of the two stores being compared. */
-export interface Side {
+export interface ComparedStore {
   readonly store: Store;
   /** Opens or closes a channel's stream. `channel` excludes the namespace. */
   listen(channel: string, isOpen: boolean): Promise<void>;
@@ -16,22 +19,22 @@ export interface Side {
 }
 
 /** An empty memory store and an empty server sharing one clock. */
-export interface Sides {
+export interface StorePair {
   /** Milliseconds since the epoch. Only the test changes it. */
   now: number;
-  readonly memory: Side;
+  readonly memory: ComparedStore;
   /** The memory store's state. Tests read it to pick useful moves but never modify it. */
-  step(): Step;
-  readonly server: Side;
+  step(): CommandContext;
+  readonly server: ComparedStore;
   /** Sends a raw Redis command. Absent if the server isn't Redis and runs the memory store's code instead. */
   readonly call?: ValkeyConnection["call"];
 }
 
-export type RedisSides = Required<Sides>;
+export type RedisStorePair = Required<StorePair>;
 
 /** Starts Valkey in-process. The returned function clears its data and resets its clock. */
-export async function startSides(): Promise<() => RedisSides> {
-  let current: Pick<Sides, "now"> = { now: START_MS };
+export async function startStorePair(): Promise<() => RedisStorePair> {
+  let current: Pick<StorePair, "now"> = { now: START_MS };
   const valkey = await bootValkey(() => current.now);
   const commands = valkey.connect();
   const stream = valkey.connect();
@@ -40,19 +43,19 @@ export async function startSides(): Promise<() => RedisSides> {
     stream.pushed();
     stream.call("RESET");
     const database = createDatabase();
-    const sides: RedisSides = {
+    const pair: RedisStorePair = {
       now: START_MS,
-      memory: subscribingSide(storeOver(database, () => sides.now)),
-      step: () => ({ database, namespace: NAMESPACE, now: sides.now }),
-      server: serverSide(commands, stream),
+      memory: withSubscriptions(createStoreFromDatabase(database, () => pair.now)),
+      step: () => ({ database, namespace: NAMESPACE, now: pair.now }),
+      server: valkeyStore(commands, stream),
       call: commands.call,
     };
-    current = sides;
-    return sides;
+    current = pair;
+    return pair;
   };
 }
 
-export function subscribingSide(store: Store): Side {
+export function withSubscriptions(store: Store): ComparedStore {
   const streams = new Map<string, AbortController>();
   const messages: string[] = [];
   return {
@@ -69,7 +72,7 @@ export function subscribingSide(store: Store): Side {
   };
 }
 
-function serverSide(commands: ValkeyConnection, stream: ValkeyConnection): Side {
+function valkeyStore(commands: ValkeyConnection, stream: ValkeyConnection): ComparedStore {
   return {
     store: {
       async run(script, keys, args) {

@@ -1,16 +1,16 @@
-import type { Subject } from "./compare.ts";
-import { first } from "./first.ts";
-import { guard } from "./guard.ts";
+import type { CommandSuite } from "./compare.ts";
+import { isFirstSuite } from "./first.ts";
+import { guardSuite } from "./guard.ts";
 import { jobs, once } from "./jobs/generate.ts";
-import { locks } from "./locks/generate.ts";
+import { lockSuite } from "./locks/generate.ts";
 
-export const SUBJECTS: Readonly<Record<string, Subject<unknown>>> = {
-  "mutexes and update": locks("mutex"),
-  "read/write locks": locks("readwrite"),
-  semaphores: locks("semaphore"),
-  latches: locks("latch"),
-  "guarded keys": guard,
-  isFirst: first,
+export const SUITES: Readonly<Record<string, CommandSuite<unknown>>> = {
+  "mutexes and update": lockSuite("mutex"),
+  "read/write locks": lockSuite("readwrite"),
+  semaphores: lockSuite("semaphore"),
+  latches: lockSuite("latch"),
+  "guarded keys": guardSuite,
+  isFirst: isFirstSuite,
   jobs,
   once,
 };

@@ -9,29 +9,29 @@ import { type Connection, connect, type Env, type StoreName } from "./stores.ts"
 
 export { MeteredObject } from "./metered-object.ts";
 
-export type Uses = ReturnType<typeof usesOf>;
+export type Operations = ReturnType<typeof createOperations>;
 
-export interface Order {
+export interface OperationRequest {
   readonly store: StoreName;
   readonly rttMs: number;
-  readonly use: keyof Uses;
+  readonly use: keyof Operations;
   readonly args: readonly unknown[];
 }
 
-function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil: WaitUntil) {
+function createOperations({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil: WaitUntil) {
   const locks = createLocks({ store, waitUntil });
   return {
     // These three return the number of round trips before the callback starts.
     lock: (name: string) => locks.request(name, roundTrips),
     once: async (key: string) => (await createOnce({ store, waitUntil })(key, roundTrips)).result,
     async cron(job: string, scheduledTime: number) {
-      let untilWork: number | undefined;
-      const work = () => {
-        untilWork = roundTrips();
+      let roundTripsBeforeJob: number | undefined;
+      const callback = () => {
+        roundTripsBeforeJob = roundTrips();
       };
-      await cloudflareCron(job, work, { store })({ cron: "* * * * *", scheduledTime }, {}, { waitUntil });
-      if (untilWork === undefined) throw new Error("the job has not run");
-      return untilWork;
+      await cloudflareCron(job, callback, { store })({ cron: "* * * * *", scheduledTime }, {}, { waitUntil });
+      if (roundTripsBeforeJob === undefined) throw new Error("the job has not run");
+      return roundTripsBeforeJob;
     },
 
     /** Returns the latency of one read-only request, in milliseconds. */
@@ -50,11 +50,11 @@ function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil:
       }),
 
     /** Repeatedly acquires and releases a lock until the deadline, and returns the count. */
-    async repeat(name: string, until: number) {
+    async repeat(name: string, deadline: number) {
       let grants = 0;
       do {
         await locks.request(name, () => grants++);
-      } while (Date.now() < until);
+      } while (Date.now() < deadline);
       return grants;
     },
 
@@ -65,11 +65,15 @@ function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil:
 export default {
   /** Waits for background work before responding, so the meters are complete. */
   async fetch(request: Request, env: Env): Promise<Response> {
-    const { store, rttMs, use, args } = (await request.json()) as Order;
+    const { store, rttMs, use, args } = (await request.json()) as OperationRequest;
     const background: Promise<unknown>[] = [];
-    const uses = usesOf(connect(store, env, rttMs), env, (work) => void background.push(work));
-    const result = await (uses[use] as (...args: readonly unknown[]) => Promise<unknown>)(...args);
-    for (const work of background) await work;
+    const operations = createOperations(
+      connect(store, env, rttMs),
+      env,
+      (promise) => void background.push(promise),
+    );
+    const result = await (operations[use] as (...args: readonly unknown[]) => Promise<unknown>)(...args);
+    for (const promise of background) await promise;
     return Response.json(result);
   },
 };

@@ -26,24 +26,25 @@ export interface Connection {
 /** Creates a store for one request. `rttMs` applies to the Durable Object; the gateway adds Redis's latency. */
 export function connect(name: StoreName, { url, token, HOLDFAST }: Env, rttMs: number): Connection {
   let roundTrips = 0;
-  async function counted(send: () => Promise<Response>): Promise<Response> {
+  async function countRoundTrip(send: () => Promise<Response>): Promise<Response> {
     const before = roundTrips;
     const response = await send();
     roundTrips = Math.max(roundTrips, before + 1);
     return response;
   }
   const stubOf = (id: unknown): { fetch: Send } => ({
-    fetch: (...request) => counted(() => delayed(() => HOLDFAST.get(id).fetch(...request), rttMs / 2)),
+    fetch: (...request) =>
+      countRoundTrip(() => withLatency(() => HOLDFAST.get(id).fetch(...request), rttMs / 2)),
   });
   const store =
     name === "Redis"
-      ? restStore({ url, token, fetch: (...request) => counted(() => fetch(...request)) })
+      ? restStore({ url, token, fetch: (...request) => countRoundTrip(() => fetch(...request)) })
       : durableObjectStore({ idFromName: (namespace) => HOLDFAST.idFromName(namespace), get: stubOf });
   return { store, roundTrips: () => roundTrips };
 }
 
 /** Delays the request, its response, and its socket events. */
-async function delayed(send: () => Promise<Response>, oneWayMs: number): Promise<Response> {
+async function withLatency(send: () => Promise<Response>, oneWayMs: number): Promise<Response> {
   if (oneWayMs === 0) return send();
   await sleep(oneWayMs);
   const response: Response & { readonly webSocket?: Socket | null } = await send();

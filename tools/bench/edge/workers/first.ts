@@ -1,4 +1,4 @@
 import { isFirst } from "holdfast/first";
-import { TTL_MS, workerOfCall } from "./worker.ts";
+import { createSingleCallWorker, TTL_MS } from "./worker.ts";
 
-export default workerOfCall((key, env) => isFirst(key, { forMs: TTL_MS, env }));
+export default createSingleCallWorker((key, env) => isFirst(key, { forMs: TTL_MS, env }));

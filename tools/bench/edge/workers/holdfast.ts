@@ -1,14 +1,15 @@
 import { createMutexes, restStore } from "holdfast/mutex";
 import { createOnce } from "holdfast/once";
-import { TTL_MS, worker } from "./worker.ts";
+import { createWorker, TTL_MS } from "./worker.ts";
 
-const PATIENT = { ttlMs: TTL_MS, waitMs: 60_000 };
+const WAIT_OPTIONS = { ttlMs: TTL_MS, waitMs: 60_000 };
 
-export default worker(({ url, token }, waitUntil) => {
+export default createWorker(({ url, token }, waitUntil) => {
   const options = { store: restStore({ url, token }), waitUntil };
   return {
-    locked: (name, work) => createMutexes(options).request(name, { ...PATIENT, release: "background" }, work),
-    update: (key, change) => createMutexes(options).update(key, change, PATIENT),
-    once: async (key, compute) => (await createOnce(options)(key, compute, PATIENT)).result,
+    locked: (name, fn) =>
+      createMutexes(options).request(name, { ...WAIT_OPTIONS, release: "background" }, fn),
+    update: (key, change) => createMutexes(options).update(key, change, WAIT_OPTIONS),
+    once: async (key, compute) => (await createOnce(options)(key, compute, WAIT_OPTIONS)).result,
   };
 });

@@ -1,7 +1,7 @@
 import { createOnce } from "holdfast/once";
-import { workerOfCall } from "./worker.ts";
+import { createSingleCallWorker } from "./worker.ts";
 
-export default workerOfCall(async (key, env, ctx) => {
-  const once = createOnce({ env, waitUntil: (work) => ctx.waitUntil(work) });
+export default createSingleCallWorker(async (key, env, ctx) => {
+  const once = createOnce({ env, waitUntil: (promise) => ctx.waitUntil(promise) });
   return (await once(key, () => "result")).outcome === "ran";
 });

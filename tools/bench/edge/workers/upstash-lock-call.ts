@@ -1,8 +1,8 @@
 import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
-import { TTL_MS, workerOfCall } from "./worker.ts";
+import { createSingleCallWorker, TTL_MS } from "./worker.ts";
 
-export default workerOfCall(async (id, { url, token }) => {
+export default createSingleCallWorker(async (id, { url, token }) => {
   // The same class at runtime, but each entry point declares its own type.
   const redis = new Redis({ url, token, enableTelemetry: false }) as unknown as LockCreateConfig["redis"];
   const lock = new Lock({ id, redis, lease: TTL_MS });

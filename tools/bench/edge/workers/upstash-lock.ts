@@ -1,14 +1,14 @@
 import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
-import { POLL_MS, sleep, TTL_MS, worker } from "./worker.ts";
+import { createWorker, POLL_MS, sleep, TTL_MS } from "./worker.ts";
 
 // Releases in the background, like Holdfast. However, @upstash/lock can't piggyback reads or writes on lock requests.
 
-export default worker(({ url, token }, waitUntil) => {
+export default createWorker(({ url, token }, waitUntil) => {
   const redis = new Redis({ url, token, enableTelemetry: false, automaticDeserialization: false });
 
   /** Returns `undefined` if the lock was held on every attempt. */
-  async function locked<T>(name: string, attempts: number, work: () => Promise<T>): Promise<T | undefined> {
+  async function withLock<T>(name: string, attempts: number, fn: () => Promise<T>): Promise<T | undefined> {
     const lock = new Lock({
       id: `lock:${name}`,
       // The same class at runtime, but each entry point declares its own type.
@@ -18,27 +18,29 @@ export default worker(({ url, token }, waitUntil) => {
     });
     if (!(await lock.acquire())) return undefined;
     try {
-      return await work();
+      return await fn();
     } finally {
       waitUntil(lock.release());
     }
   }
 
   return {
-    locked: (name, work) => locked(name, Number.MAX_SAFE_INTEGER, work),
+    locked: (name, fn) => withLock(name, Number.MAX_SAFE_INTEGER, fn),
     update: (key, change) =>
-      locked(key, Number.MAX_SAFE_INTEGER, async () => redis.set(key, change(await redis.get<string>(key)))),
+      withLock(key, Number.MAX_SAFE_INTEGER, async () =>
+        redis.set(key, change(await redis.get<string>(key))),
+      ),
     async once(key, compute) {
-      const computeAndKeep = async () => {
+      const computeAndStore = async () => {
         // Another caller may have finished since the first read.
-        const kept = await redis.get<string>(key);
-        if (kept !== null) return kept;
+        const stored = await redis.get<string>(key);
+        if (stored !== null) return stored;
         const result = await compute();
         await redis.set(key, result, { px: TTL_MS });
         return result;
       };
       for (;;) {
-        const result = (await redis.get<string>(key)) ?? (await locked(key, 1, computeAndKeep));
+        const result = (await redis.get<string>(key)) ?? (await withLock(key, 1, computeAndStore));
         if (result !== undefined) return result;
         await sleep(POLL_MS);
       }

@@ -5,11 +5,11 @@ export interface Database {
   readonly token: string;
 }
 
-export type WaitUntil = (work: Promise<unknown>) => void;
+export type WaitUntil = (promise: Promise<unknown>) => void;
 
 /** The three lock use cases. Each waits indefinitely. */
 export interface Library {
-  locked(name: string, work: () => Promise<void>): Promise<unknown>;
+  locked(name: string, fn: () => Promise<void>): Promise<unknown>;
   update(key: string, change: (value: string | null) => string): Promise<unknown>;
   once(key: string, compute: () => Promise<string>): Promise<string>;
 }
@@ -19,7 +19,7 @@ export const TTL_MS = 30_000;
 export const POLL_MS = 20;
 
 /** `ping` sends one database request without locking. `idle` sends none. */
-export type Use = keyof Library | "ping" | "idle";
+export type Operation = keyof Library | "ping" | "idle";
 
 /** Timestamps from the Worker's wall clock. */
 export interface Timing {
@@ -42,7 +42,7 @@ export async function post<T>({ url, token }: Database, path: string, body: unkn
 }
 
 /** Responds to `/<use>?name=…&workMs=…` with its {@link Timing}. Each request creates its own client. */
-export function worker(connect: (database: Database, waitUntil: WaitUntil) => Library) {
+export function createWorker(connect: (database: Database, waitUntil: WaitUntil) => Library) {
   let inBackground = 0;
   return {
     async fetch(request: Request, database: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
@@ -50,9 +50,9 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
       const name = searchParams.get("name") ?? "";
       const workMs = Number(searchParams.get("workMs"));
       const library = () =>
-        connect(database, (work) => {
+        connect(database, (promise) => {
           inBackground++;
-          ctx.waitUntil(work.finally(() => inBackground--));
+          ctx.waitUntil(promise.finally(() => inBackground--));
         });
       let computedAt: number | undefined;
       const compute = async () => {
@@ -60,7 +60,7 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
         computedAt = Date.now();
         return "result";
       };
-      const uses: Record<Use, () => Promise<unknown>> = {
+      const operations: Record<Operation, () => Promise<unknown>> = {
         idle: async () => {},
         ping: () => post(database, "", ["PING"]),
         locked: () => library().locked(name, async () => {}),
@@ -70,14 +70,14 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
         },
       };
       const startedAt = Date.now();
-      await uses[pathname.slice(1) as Use]();
+      await operations[pathname.slice(1) as Operation]();
       return Response.json({ startedAt, answeredAt: Date.now(), computedAt, inBackground });
     },
   };
 }
 
 /** `/call?name=…` invokes `call`, which resolves to whether it did its work. `/idle` responds without invoking it. */
-export function workerOfCall(
+export function createSingleCallWorker(
   call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>,
 ) {
   return {

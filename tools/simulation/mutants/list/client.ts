@@ -1,22 +1,22 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** SDK bugs in timekeeping, transport, waiting, and lease state. */
-export const CLIENT: Mistakes = {
+export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/clock.ts": {
     "no-drift-allowance": {
-      what: "A lease ignores that the local clock may run slower than the server's.",
+      description: "A lease ignores that the local clock may run slower than the server's.",
       find: "return minusDrift(remainingMs) - ROUNDING_MS;",
       replace: "return remainingMs - ROUNDING_MS;",
     },
     "monotonic-clock-only": {
-      what: "Only the monotonic clock counts, which stops while a machine is suspended.",
+      description: "Only the monotonic clock counts, which stops while a machine is suspended.",
       find: "return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);",
       replace: "return clock.now() - from.now;",
       faults: ["suspend"],
       seed: 7,
     },
     "wall-clock-only": {
-      what: "Only the wall clock counts, which can be set back.",
+      description: "Only the wall clock counts, which can be set back.",
       find: "return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);",
       replace: "return wallTime(clock) - from.wall;",
       faults: ["step-clock"],
@@ -25,13 +25,13 @@ export const CLIENT: Mistakes = {
   },
   "core/store/rest-store.ts": {
     "server-trouble-is-an-answer": {
-      what: "A request is not repeated after HTTP 5xx.",
+      description: "A request is not repeated after HTTP 5xx.",
       find: "status === 429 || status >= 500",
       replace: "status === 429",
       faults: ["status"],
     },
     "garbage-is-no": {
-      what: 'An answer that is not the protocol\'s is taken for "nothing there".',
+      description: 'An answer that is not the protocol\'s is taken for "nothing there".',
       find: `return [{ retry: "network", text: "the response wasn't a valid Redis REST reply", isOutage: false }];`,
       replace: "return [{ result: [0] }];",
       faults: ["garbage"],
@@ -39,14 +39,14 @@ export const CLIENT: Mistakes = {
   },
   "core/store/time-limit.ts": {
     "no-time-limit": {
-      what: "An unanswered request has no timeout.",
+      description: "An unanswered request has no timeout.",
       find: "await raceTimeout(clock, limitMs, pending,",
       replace: "await raceTimeout(clock, 2 ** 31 - 1, pending,",
     },
   },
   "core/store/script-runner.ts": {
     "scripts-sent-once": {
-      what: "A script is not sent again after the server has lost it.",
+      description: "A script is not sent again after the server has lost it.",
       find: `if ("error" in reply && reply.error.includes("NOSCRIPT")) {`,
       replace: `const known = script as { sent?: boolean };
       if ("error" in reply && reply.error.includes("NOSCRIPT") && !known.sent) {
@@ -56,12 +56,12 @@ export const CLIENT: Mistakes = {
   },
   "core/lease/lease-state.ts": {
     "loss-not-told-at-the-deadline": {
-      what: "The signal aborts only when the lease is read, not by itself.",
+      description: "The signal aborts only when the lease is read, not by itself.",
       find: "    this.#timer.set();\n  }\n\n  get terms",
       replace: "  }\n\n  get terms",
     },
     "renewal-past-the-hold": {
-      what: "The last renewal asks for a whole TTL, beyond maxHoldMs.",
+      description: "The last renewal asks for a whole TTL, beyond maxHoldMs.",
       find: "if (!this.maxHold) return ttlMs;",
       replace: "if (this) return ttlMs;",
       faults: [],
@@ -69,32 +69,32 @@ export const CLIENT: Mistakes = {
   },
   "core/lease/extend.ts": {
     "renewal-from-the-reply": {
-      what: "A renewed lease counts from the arrival of the answer.",
-      find: "const remaining = await commands.extend(chunk, { ...options, onSend });",
-      replace: "const remaining = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
+      description: "A renewed lease counts from the arrival of the answer.",
+      find: "const remainingTimes = await commands.extend(chunk, { ...options, onSend });",
+      replace: "const remainingTimes = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
     },
   },
   "core/lease/renewal.ts": {
     "renewal-without-an-end": {
-      what: "Renewal goes on after maxHoldMs.",
+      description: "Renewal goes on after maxHoldMs.",
       find: "ms: maxHoldMs }",
       replace: "ms: maxHoldMs * 1000 }",
     },
     "renewal-when-it-is-over": {
-      what: "A lease is renewed only when it expires.",
-      find: "const RENEW_AT = 2 / 3;",
-      replace: "const RENEW_AT = 0;",
+      description: "A lease is renewed only when it expires.",
+      find: "const RENEW_AT_FRACTION = 2 / 3;",
+      replace: "const RENEW_AT_FRACTION = 0;",
       faults: [],
     },
   },
   "core/lease/release.ts": {
     "release-not-asked": {
-      what: "A release answers from the client's own state and informs the server later.",
-      find: "await sendRelease(manager, lease, plainRelease(manager, lease), options)",
+      description: "A release answers from the client's own state and informs the server later.",
+      find: "await sendRelease(manager, lease, createReleaseSender(manager, lease), options)",
       replace: '(void releaseLater(manager, lease), lease.leftMs() > 0 ? "released" : "expired")',
     },
     "release-not-repeated": {
-      what: "An unanswered or rejected release is not repeated.",
+      description: "An unanswered or rejected release is not repeated.",
       find: "    if (mayBeTemporary(error)) void releaseLater(manager, lease);\n",
       replace: "",
       primitive: "mutex",
@@ -105,7 +105,7 @@ export const CLIENT: Mistakes = {
   },
   "core/lease/convert.ts": {
     "refused-upgrade-is-taken-for-one": {
-      what: "A reader whose upgrade was refused believes that it is the writer.",
+      description: "A reader whose upgrade was refused believes that it is the writer.",
       find: "  return reply.status;",
       replace: '  return "converted";',
       primitive: "rw",
@@ -113,8 +113,8 @@ export const CLIENT: Mistakes = {
   },
   "core/lease/cleanup.ts": {
     "take-back-tried-once": {
-      what: "An unanswered acquire is withdrawn with a single request, which may be lost.",
-      find: "if (second || mayBeTemporary(error)) return removals.map(() => error);",
+      description: "An unanswered acquire is withdrawn with a single request, which may be lost.",
+      find: "if (second || mayBeTemporary(error)) return tasks.map(() => error);",
       replace: "",
       scene: "idle",
       faults: ["restart", "lose-reply", "lose-request"],
@@ -123,41 +123,41 @@ export const CLIENT: Mistakes = {
   },
   "core/queue/acquire.ts": {
     "cancel-leaves-its-place": {
-      what: "A cancelled waiter stays in the queue.",
-      find: "    const cancelled = attempt.cancel();",
-      replace: "    const cancelled = Promise.resolve();",
+      description: "A cancelled waiter stays in the queue.",
+      find: "    const cancellation = attempt.cancel();",
+      replace: "    const cancellation = Promise.resolve();",
     },
   },
   "core/queue/attempt.ts": {
     "new-attempt-for-each-request": {
-      what: "Each request of a wait has a new attempt id.",
-      find: "reply = await send(target, claim, this.terms,",
-      replace: "reply = await send(target, { ...claim, attempt: randomToken(clock) }, this.terms,",
+      description: "Each request of a wait has a new attempt id.",
+      find: "        claim,\n        this.terms,",
+      replace: "{ ...claim, attempt: randomToken(clock) }, this.terms,",
     },
     "new-nonce-for-each-request": {
-      what: "Each request of a wait has a new nonce, and so becomes another queue entry.",
-      find: "reply = await send(target, claim, this.terms,",
-      replace: "reply = await send(target, claim, { ...this.terms, nonce: randomToken(clock) },",
+      description: "Each request of a wait has a new nonce, and so becomes another queue entry.",
+      find: "        claim,\n        this.terms,",
+      replace: "claim, { ...this.terms, nonce: randomToken(clock) },",
     },
     "unknown-not-taken-back": {
-      what: "An unanswered acquire is not withdrawn.",
-      find: "if (wasExecuted || sent.length > 1 || (sent.length === 1 && hasNoReply))",
+      description: "An unanswered acquire is not withdrawn.",
+      find: "if (wasExecuted || sendTimes.length > 1 || (sendTimes.length === 1 && hasNoReply))",
       replace: "if (false)",
     },
     "deadline-from-the-reply": {
-      what: "A lease counts from the arrival of the answer.",
+      description: "A lease counts from the arrival of the answer.",
       find: "ttlMs, sentAt, remainingMs };",
       replace: "ttlMs, sentAt: instant(clock), remainingMs };",
     },
     "server-clock-read-at-the-reply": {
-      what: "The server's clock is estimated from the arrival of the answer.",
+      description: "The server's clock is estimated from the arrival of the answer.",
       find: "serverClock.record(sentAt, reply.serverNow);",
       replace: "serverClock.record(instant(clock), reply.serverNow);",
     },
   },
   "core/queue/grant.ts": {
     "late-reply-is-a-grant": {
-      what: "An answer that arrives after the lease has expired counts as a grant.",
+      description: "An answer that arrives after the lease has expired counts as a grant.",
       find: "if (msUntil(clock, deadline) <= 0)",
       replace: "if (false)",
       primitive: "mutex",
@@ -168,7 +168,7 @@ export const CLIENT: Mistakes = {
   },
   "core/queue/wait.ts": {
     "claim-not-confirmed": {
-      what: "A reservation is handed out as the lease, which then ends with its claim window.",
+      description: "A reservation is handed out as the lease, which then ends with its claim window.",
       find: "    const grant = this.#grantIfFullTtl(reservation);",
       replace: `    const { fence, leaseMs, serverNow } = reservation;
     const deadline = this.#attempt.serverClock.deadline(serverNow, leaseMs);
@@ -176,12 +176,12 @@ export const CLIENT: Mistakes = {
       faults: [],
     },
     "claim-relied-on-for-the-ttl": {
-      what: "A wake-up counts as a grant for the whole TTL.",
+      description: "A wake-up counts as a grant for the whole TTL.",
       find: "if (ttlMs > claimMs || leaseMs < ttlMs || needsReply) return undefined;",
       replace: "",
     },
     "late-wake-up-is-a-grant": {
-      what: "A wake-up that arrives after its claim window counts as a grant.",
+      description: "A wake-up that arrives after its claim window counts as a grant.",
       find: "return leftMs >= minLeftMs ?",
       replace: "return deadline ?",
       scene: "busy",
@@ -189,7 +189,7 @@ export const CLIENT: Mistakes = {
       seed: 29,
     },
     "no-look-after-listening": {
-      what: "Grants during the opening of the stream are missed.",
+      description: "Grants during the opening of the stream are missed.",
       find: "wakeUps.open && !wasListening && this.#call.pollsLeft() > 0",
       replace: "false",
       faults: [],
@@ -198,37 +198,37 @@ export const CLIENT: Mistakes = {
   },
   "core/queue/server-clock.ts": {
     "grant-counted-from-its-wake-up": {
-      what: "A grant from the queue counts from the arrival of the wake-up.",
-      find: "const from = elapsedMs(clock, granted) < 0 ? instant(clock) : granted;",
+      description: "A grant from the queue counts from the arrival of the wake-up.",
+      find: "const from = elapsedMs(clock, localGrantedAt) < 0 ? instant(clock) : localGrantedAt;",
       replace: "const from = instant(clock);",
     },
   },
   "core/queue/wake-up-stream.ts": {
     "nonce-not-checked": {
-      what: "A wake-up is given to any waiter of the client.",
+      description: "A wake-up is given to any waiter of the client.",
       find: "this.#inboxes.get(nonce)?.put(wakeUp);",
       replace: "[...this.#inboxes.values()][0]?.put(wakeUp);",
     },
     "broken-stream-not-looked-into": {
-      what: "After a broken stream, nobody checks for missed wake-ups.",
-      find: "+ this.#pauseMs;\n    this.#close();\n    this.#wakeAll();",
-      replace: "+ this.#pauseMs;\n    this.#close();",
+      description: "After a broken stream, nobody checks for missed wake-ups.",
+      find: "+ this.#reconnectDelayMs;\n    this.#close();\n    this.#wakeAll();",
+      replace: "+ this.#reconnectDelayMs;\n    this.#close();",
       primitive: "mutex",
       scene: "busy",
       faults: ["cut-stream"],
       seed: 411,
     },
     "broken-stream-taken-for-open": {
-      what: "A broken stream counts as open.",
-      find: "+ this.#pauseMs;\n    this.#close();",
-      replace: "+ this.#pauseMs;",
+      description: "A broken stream counts as open.",
+      find: "+ this.#reconnectDelayMs;\n    this.#close();",
+      replace: "+ this.#reconnectDelayMs;",
       faults: ["cut-stream"],
     },
   },
   "core/kinds/acquire-all.ts": {
     "unknown-of-several-names-not-taken-back": {
-      what: "An unanswered acquire of several names is not withdrawn.",
-      find: "    if (this.#openRequests > 0) this.#cancelRequests();\n",
+      description: "An unanswered acquire of several names is not withdrawn.",
+      find: "    if (this.#pendingRequests > 0) this.#cancelRequests();\n",
       replace: "",
       primitive: "many",
       scene: "idle",
@@ -236,13 +236,13 @@ export const CLIENT: Mistakes = {
       seed: 6,
     },
     "partial-leases-kept": {
-      what: "If one of several names cannot be acquired, the others stay locked.",
+      description: "If one of several names cannot be acquired, the others stay locked.",
       find: "    await this.#lease?.leave();\n",
       replace: "",
       primitive: "many",
     },
     "names-in-the-given-order": {
-      what: "Several names are acquired in the given order, so that two clients deadlock.",
+      description: "Several names are acquired in the given order, so that two clients deadlock.",
       find: "return [...new Set<string>(names)].sort();",
       replace: "return [...new Set<string>(names)];",
       primitive: "many",

@@ -1,40 +1,40 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in the fast path for mutexes without waiters. */
-export const FAST_PATH: Mistakes = {
+export const FAST_PATH_MUTATIONS: MutationsByFile = {
   "core/lua/lib/fast-path.lua": {
     "fast-acquire-of-a-held-mutex": {
-      what: "A mutex without waiters is granted although it is held.",
+      description: "A mutex without waiters is granted although it is held.",
       find: "if not mutex or mutex.is_held then",
       replace: "if not mutex then",
     },
     "fast-late-acquire-granted": {
-      what: "A free mutex is granted to an attempt whose lease has ended.",
+      description: "A free mutex is granted to an attempt whose lease has ended.",
       find: "  if Recent.has(mutex.released, attempt) or Recent.has(mutex.broken, attempt) then return nil end\n",
       replace: "",
     },
     "fast-cancelled-acquire-granted": {
-      what: "A free mutex is granted to an attempt that was cancelled.",
+      description: "A free mutex is granted to an attempt that was cancelled.",
       find: "  if tonumber(mutex.cancelled_until) > now then return nil end\n",
       replace: "",
     },
     "fast-fence-kept": {
-      what: "The next holder of a mutex without waiters gets the previous fencing token.",
+      description: "The next holder of a mutex without waiters gets the previous fencing token.",
       find: "Holders.next_fence({ fence = tonumber(mutex.fence) })",
       replace: "math.max(tonumber(mutex.fence), 1)",
     },
     "fast-lease-of-any-holder": {
-      what: "A mutex without waiters is extended or released for a client that no longer holds it.",
+      description: "A mutex without waiters is extended or released for a client that no longer holds it.",
       find: "  if mutex.attempt ~= lease.attempt or mutex.owner ~= lease.owner then return nil end\n",
       replace: "",
     },
     "fast-extend-shortens": {
-      what: "An extension shortens the lease of a mutex without waiters.",
+      description: "An extension shortens the lease of a mutex without waiters.",
       find: "math.max(tonumber(mutex.expires_at), Clock.now() + ttl_ms)",
       replace: "Clock.now() + ttl_ms",
     },
     "fast-record-without-a-lifetime": {
-      what: "The release of a mutex without waiters leaves a record that never expires.",
+      description: "The release of a mutex without waiters leaves a record that never expires.",
       find: "mutex.attempt)\n  save(mutex, 'KEEPTTL')",
       replace: "mutex.attempt)\n  save(mutex)",
     },

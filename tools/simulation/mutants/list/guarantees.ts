@@ -1,10 +1,10 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs where a lease reports its state accurately, but the caller doesn't get what it requested. */
-export const PROMISES: Mistakes = {
+export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/calls/shutdown.ts": {
     "close-releases-what-was-handed-over": {
-      what: "close() releases a lease on which its adopter relies.",
+      description: "close() releases a lease on which its adopter relies.",
       find: "return lease.isHandedOver &&",
       replace: "return false &&",
       primitive: "semaphore",
@@ -15,7 +15,7 @@ export const PROMISES: Mistakes = {
   },
   "core/lease/manager.ts": {
     "one-back-off-for-all-shards": {
-      what: "A shard that does not answer delays the renewals on the others.",
+      description: "A shard that does not answer delays the renewals on the others.",
       find: "(name) => commands.slotOf(name)",
       replace: "() => 0",
       primitive: "semaphore",
@@ -26,7 +26,7 @@ export const PROMISES: Mistakes = {
   },
   "core/lease/lease-state.ts": {
     "adopted-mode-believed": {
-      what: "An adopted lease has the mode of its JSON, which may be from before a downgrade.",
+      description: "An adopted lease has the mode of its JSON, which may be from before a downgrade.",
       find: "if (!this.isModeKnown) return true;",
       replace: 'if (this.#origin === "adopted") return false;',
       primitive: "rw",
@@ -35,7 +35,7 @@ export const PROMISES: Mistakes = {
       seed: 3,
     },
     "conversions-overlap": {
-      what: "A conversion does not wait for the one before it, whose late reply then undoes it.",
+      description: "A conversion does not wait for the one before it, whose late reply then undoes it.",
       find: "this.#latestOperation.then(operation)",
       replace: "operation()",
       primitive: "rw",
@@ -46,7 +46,7 @@ export const PROMISES: Mistakes = {
   },
   "core/lease/nested.ts": {
     "nested-lease-keeps-its-mode": {
-      what: "A nested write lease outlives the downgrade of the outermost one.",
+      description: "A nested write lease outlives the downgrade of the outermost one.",
       find: 'return mode === "shared" ? mode : lease.mode;',
       replace: "return mode;",
       primitive: "rw",
@@ -54,7 +54,7 @@ export const PROMISES: Mistakes = {
       faults: [],
     },
     "within-any-namespace": {
-      what: "A lease of another namespace is accepted for within.",
+      description: "A lease of another namespace is accepted for within.",
       find: "if (lease.keeper.commands !== manager.commands)",
       replace: "if (false)",
       primitive: "mutex",
@@ -65,7 +65,8 @@ export const PROMISES: Mistakes = {
   },
   "core/lease/renewer.ts": {
     "renewal-waits-for-its-answer": {
-      what: "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
+      description:
+        "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
       find: "return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);",
       replace: "return 5000;",
       primitive: "mutex",
@@ -76,7 +77,7 @@ export const PROMISES: Mistakes = {
   },
   "core/queue/attempt.ts": {
     "one-clock-for-all-shards": {
-      what: "A notification is dated by the clock of whichever shard has answered last.",
+      description: "A notification is dated by the clock of whichever shard has answered last.",
       find: "this.serverClock = createServerClock(clock);",
       replace: "this.serverClock = context.wakeUps.serverClock ??= createServerClock(clock);",
       primitive: "rw",
@@ -87,7 +88,7 @@ export const PROMISES: Mistakes = {
   },
   "core/queue/poll-plan.ts": {
     "no-last-poll": {
-      what: "A wait times out without asking once more.",
+      description: "A wait times out without asking once more.",
       find: "hasTimeForPoll ? lastPollInMs : leftMs",
       replace: "leftMs",
       primitive: "mutex",
@@ -98,9 +99,9 @@ export const PROMISES: Mistakes = {
   },
   "core/queue/wake-up-stream.ts": {
     "stream-trusted-after-a-freeze": {
-      what: "A thawed Lambda listens on a stream that was dropped while it was frozen.",
-      find: "const FROZEN_MS = 2500;",
-      replace: "const FROZEN_MS = Infinity;",
+      description: "A thawed Lambda listens on a stream that was dropped while it was frozen.",
+      find: "const FREEZE_THRESHOLD_MS = 2500;",
+      replace: "const FREEZE_THRESHOLD_MS = Infinity;",
       primitive: "mutex",
       scene: "serverless",
       faults: ["freeze-idle"],
@@ -109,7 +110,7 @@ export const PROMISES: Mistakes = {
   },
   "core/store/retry-options.ts": {
     "impatient-call-hangs": {
-      what: "A call that does not wait for the lock waits for a silent server as long as any other.",
+      description: "A call that does not wait for the lock waits for a silent server as long as any other.",
       find: "Math.max(patienceMs ?? Number.POSITIVE_INFINITY,",
       replace: "Math.max(Number.POSITIVE_INFINITY,",
       primitive: "mutex",
@@ -120,7 +121,7 @@ export const PROMISES: Mistakes = {
   },
   "core/store/batch-requests.ts": {
     "shared-requests-of-any-size": {
-      what: "Calls share a request however large they are together.",
+      description: "Calls share a request however large they are together.",
       find: " && bytes <= MAX_BATCH_BYTES",
       replace: "",
       primitive: "mutex",
@@ -131,7 +132,7 @@ export const PROMISES: Mistakes = {
   },
   "core/commands/slots.ts": {
     "scripts-for-any-number-of-leases": {
-      what: "One script renews or cancels more leases than fit into the server's time limit.",
+      description: "One script renews or cancels more leases than fit into the server's time limit.",
       find: "MAX_CHANGED_NAMES = 50",
       replace: "MAX_CHANGED_NAMES = 1000",
       primitive: "mutex",
@@ -142,7 +143,8 @@ export const PROMISES: Mistakes = {
   },
   "core/kinds/acquire-all.ts": {
     "token-of-one-shard": {
-      what: "A lease of several names has the greatest of their tokens, which the other names do not know.",
+      description:
+        "A lease of several names has the greatest of their tokens, which the other names do not know.",
       find: "minFence: fence",
       replace: "minFence: 0",
       primitive: "many",
@@ -152,21 +154,22 @@ export const PROMISES: Mistakes = {
   },
   "core/lua/lib/ttl.lua": {
     "lock-delay-forgotten": {
-      what: "The record expires a minute after a lease, however long its lock-delay is.",
+      description: "The record expires a minute after a lease, however long its lock-delay is.",
       find: "holder.expires_at + holder.lock_delay_ms",
       replace: "holder.expires_at",
       primitive: "mutex",
       scene: "idle",
     },
     "holders-expire-before-the-record": {
-      what: "The holders that did not fit into the record expire before it, and their permits are lost.",
+      description:
+        "The holders that did not fit into the record expire before it, and their permits are lost.",
       find: "    table.insert(keys, lock.keys.holders)\n",
       replace: "",
       primitive: "rw",
       scene: "idle",
     },
     "queue-expires-under-its-waiters": {
-      what: "The queue keeps the TTL with which it was created.",
+      description: "The queue keeps the TTL with which it was created.",
       find: "table.insert(keys, lock.keys.queue)",
       replace: "table.insert(keys, lock.keys.holders)",
       primitive: "mutex",
@@ -175,7 +178,7 @@ export const PROMISES: Mistakes = {
   },
   "core/lua/lib/acquire.lua": {
     "repetition-gets-the-rest": {
-      what: "After a lost reply, the caller gets only the rest of its lease.",
+      description: "After a lost reply, the caller gets only the rest of its lease.",
       find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
       replace: "",
       primitive: "semaphore",
@@ -186,7 +189,7 @@ export const PROMISES: Mistakes = {
   },
   "core/lua/lib/handover.lua": {
     "a-reservation-for-each-dead-waiter": {
-      what: "Each waiter that died with the holder costs a claim window.",
+      description: "Each waiter that died with the holder costs a claim window.",
       find: "    Liveness.consider(lock.record, holder)\n",
       replace: "",
       primitive: "mutex",
@@ -197,7 +200,7 @@ export const PROMISES: Mistakes = {
   },
   "core/store/server-error.ts": {
     "refusals-without-their-reason": {
-      what: "A database at its limit cannot be told from a wrong request.",
+      description: "A database at its limit cannot be told from a wrong request.",
       find: "return new HoldfastError(code, message, { reason });",
       replace: "return new HoldfastError(code, message);",
       primitive: "mutex",
@@ -208,9 +211,9 @@ export const PROMISES: Mistakes = {
   },
   "core/errors.ts": {
     "errors-without-their-lock": {
-      what: "An error of the store does not say which lock it is about.",
-      find: "export function withLock(",
-      replace: "export const withLock = (error: unknown) => error;\nfunction unused(",
+      description: "An error of the store does not say which lock it is about.",
+      find: "export function withLockNames(",
+      replace: "export const withLockNames = (error: unknown) => error;\nfunction unused(",
       primitive: "mutex",
       scene: "busy",
       faults: ["out-of-memory"],

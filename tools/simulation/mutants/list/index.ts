@@ -1,26 +1,26 @@
-import type { Mistake, Mistakes, Mutant } from "../mutant.ts";
-import { CLIENT } from "./client.ts";
-import { FAST_PATH } from "./fast-path.ts";
-import { PROMISES } from "./guarantees.ts";
-import { JOBS } from "./jobs.ts";
-import { QUORUM } from "./quorum.ts";
-import { SCRIPTS } from "./scripts.ts";
-import { UPDATES } from "./updates.ts";
-import { WAITING } from "./waiting.ts";
+import type { Mutant, Mutation, MutationsByFile } from "../mutant.ts";
+import { CLIENT_MUTATIONS } from "./client.ts";
+import { FAST_PATH_MUTATIONS } from "./fast-path.ts";
+import { GUARANTEE_MUTATIONS } from "./guarantees.ts";
+import { JOB_MUTATIONS } from "./jobs.ts";
+import { QUORUM_MUTATIONS } from "./quorum.ts";
+import { SCRIPT_MUTATIONS } from "./scripts.ts";
+import { UPDATE_MUTATIONS } from "./updates.ts";
+import { WAITING_MUTATIONS } from "./waiting.ts";
 
 export const MUTANTS: readonly Mutant[] = [
-  ...mutants(SCRIPTS),
-  ...mutants(FAST_PATH, { primitive: "mutex" }),
-  ...mutants(WAITING),
-  ...mutants(CLIENT),
-  ...mutants(PROMISES),
-  ...mutants(UPDATES),
-  ...mutants(QUORUM, { primitive: "quorum" }),
-  ...mutants(JOBS),
+  ...toMutants(SCRIPT_MUTATIONS),
+  ...toMutants(FAST_PATH_MUTATIONS, { primitive: "mutex" }),
+  ...toMutants(WAITING_MUTATIONS),
+  ...toMutants(CLIENT_MUTATIONS),
+  ...toMutants(GUARANTEE_MUTATIONS),
+  ...toMutants(UPDATE_MUTATIONS),
+  ...toMutants(QUORUM_MUTATIONS, { primitive: "quorum" }),
+  ...toMutants(JOB_MUTATIONS),
 ];
 
-function mutants(mistakes: Mistakes, all: Partial<Mistake> = {}): Mutant[] {
-  return Object.entries(mistakes).flatMap(([file, inFile]) =>
-    Object.entries(inFile).map(([name, mistake]) => ({ name, file, ...mistake, ...all })),
+function toMutants(mutations: MutationsByFile, overrides: Partial<Mutation> = {}): Mutant[] {
+  return Object.entries(mutations).flatMap(([file, fileMutations]) =>
+    Object.entries(fileMutations).map(([name, mutation]) => ({ name, file, ...mutation, ...overrides })),
   );
 }

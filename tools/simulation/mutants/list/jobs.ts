@@ -1,10 +1,10 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in jobs and `once`. */
-export const JOBS: Mistakes = {
+export const JOB_MUTATIONS: MutationsByFile = {
   "cron/job/parse-run.ts": {
     "lock-of-its-own": {
-      what: "Each occurrence has its own lock, although occurrences must not overlap.",
+      description: "Each occurrence has its own lock, although occurrences must not overlap.",
       find: 'lockName: lock === "job" ? jobLock(task.job) : taskLock(task)',
       replace: "lockName: jobLock(task.job) && taskLock(task)",
       primitive: "cron",
@@ -13,7 +13,7 @@ export const JOBS: Mistakes = {
   },
   "cron/job/combined-requests.ts": {
     "only-attempt-carried": {
-      what: "A job's only attempt begins with its first request, whose reply may be lost.",
+      description: "A job's only attempt begins with its first request, whose reply may be lost.",
       find: "plan.params.attempts === 1",
       replace: "plan.params.attempts < 0",
       primitive: "cron",
@@ -22,30 +22,31 @@ export const JOBS: Mistakes = {
   },
   "cron/status/on-missed.ts": {
     "withdrawn-start-has-reported": {
-      what: "onMissed begins at the latest start, although that was withdrawn.",
-      find: "reportFrom(history, schedule, earlier, previous ?",
-      replace: 'previous?.state === "idle" ? previousAt : reportFrom(history, schedule, earlier, previous ?',
+      description: "onMissed begins at the latest start, although that was withdrawn.",
+      find: "findReportStart(history, schedule, earlierRuns, previous ?",
+      replace:
+        'previous?.state === "idle" ? previousAt : findReportStart(history, schedule, earlierRuns, previous ?',
       primitive: "cron",
       seed: 4,
     },
     "unanswered-start-has-reported": {
-      what: "onMissed begins at a start that had no reply and could not be withdrawn.",
+      description: "onMissed begins at a start that had no reply and could not be withdrawn.",
       find: 'state === "abandoned" && !error',
       replace: 'state === "abandoned" && Boolean(error)',
       primitive: "cron",
       seed: 1,
     },
     "missed-reported-again": {
-      what: "onMissed begins at the oldest run of the history.",
-      find: "Math.max(...reported)",
-      replace: "Math.min(...reported)",
+      description: "onMissed begins at the oldest run of the history.",
+      find: "Math.max(...reportedTimes)",
+      replace: "Math.min(...reportedTimes)",
       primitive: "cron",
       seed: 1,
     },
   },
   "cron/status/due.ts": {
     "catch-up-is-a-delay": {
-      what: "A time that is caught up by hand counts as a delay of the scheduler.",
+      description: "A time that is caught up by hand counts as a delay of the scheduler.",
       find: "delayMs < intervalMs ?",
       replace: "delayMs > 0 ?",
       primitive: "cron",
@@ -54,7 +55,7 @@ export const JOBS: Mistakes = {
   },
   "runs/lua/lib/task.lua": {
     "lifetime-last": {
-      what: "A new record gets its TTL in a second step.",
+      description: "A new record gets its TTL in a second step.",
       find: "if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end",
       replace:
         "if not exists then\n    redis.call('HSET', task.key, '-', '')\n    redis.call('PEXPIRE', task.key, ttl_ms)\n  end",
@@ -62,14 +63,14 @@ export const JOBS: Mistakes = {
       seed: 4,
     },
     "result-lost": {
-      what: "The result is not stored.",
+      description: "The result is not stored.",
       find: "    result = outcome.result,",
       replace: "    result = '',",
       primitive: "once",
       seed: 1,
     },
     "result-after-state": {
-      what: "A success is written in two steps, and the script may be stopped between them.",
+      description: "A success is written in two steps, and the script may be stopped between them.",
       find: "  Task.write(task, changes)\n",
       replace:
         "  Task.write(task, { state = outcome.state, fence = outcome.fence, round = outcome.round, ended_at = 1, result = '', result_stored = 1 })\n  Task.write(task, changes)\n",
@@ -79,14 +80,14 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/lib/begin.lua": {
     "success-forgotten": {
-      what: "A task that has succeeded begins again.",
+      description: "A task that has succeeded begins again.",
       find: "if task.state == 'succeeded' then",
       replace: "if task.state == 'succeeded' and args.fence == 0 then",
       primitive: "cron",
       seed: 1,
     },
     "too-soon-for-nobody": {
-      what: "lockAtLeastForMs delays no other run.",
+      description: "lockAtLeastForMs delays no other run.",
       find: "call.job.reserved_until > Clock.now() and",
       replace: "call.job.reserved_until > Clock.now() + 3600000 and",
       primitive: "cron",
@@ -95,14 +96,14 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/lib/start.lua": {
     "hold-shortened": {
-      what: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
+      description: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
       find: "{ reserved_until = reserved_until,",
       replace: "{ reserved_until = Clock.now(),",
       primitive: "cron",
       seed: 2,
     },
     "hold-last": {
-      what: "Other occurrences are blocked only after the attempt has started.",
+      description: "Other occurrences are blocked only after the attempt has started.",
       find: "  reserve_job(args, job)\n  Task.set_ttl",
       replace:
         "  Task.set_ttl(task, task_ttl_ms(args))\n  Task.write(task, attempt)\n  reserve_job(args, job)\n  Task.set_ttl",
@@ -112,7 +113,7 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/lib/finish.lua": {
     "history-first": {
-      what: "A success is written to the history before the task's record.",
+      description: "A success is written to the history before the task's record.",
       find: "    record_in_task(args, task)\n",
       replace:
         "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task(args, task)\n",
@@ -122,7 +123,7 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/lib/job.lua": {
     "lifetime-assumed": {
-      what: "A job's record is taken to have a TTL, although it does not say so.",
+      description: "A job's record is taken to have a TTL, although it does not say so.",
       find: "if job.lives_until < Clock.now() + ttl_ms then",
       replace: "if job.lives_until > 0 and job.lives_until < Clock.now() + ttl_ms then",
       primitive: "cron",
@@ -131,7 +132,7 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/acquire-and-begin-job.lua": {
     "duplicate-takes-lock": {
-      what: "A delivery takes the lock although its occurrence has succeeded.",
+      description: "A delivery takes the lock although its occurrence has succeeded.",
       find: "if early_reply[1] ~= 'running' and early_reply[1] ~= 'busy' then",
       replace: "if early_reply[1] == 'soon' or early_reply[1] == 'exhausted' then",
       primitive: "cron",
@@ -140,7 +141,7 @@ export const JOBS: Mistakes = {
   },
   "cron/lua/withdraw-job-start.lua": {
     "any-start-withdrawn": {
-      what: "A delivery without a reply withdraws the attempt of another one.",
+      description: "A delivery without a reply withdraws the attempt of another one.",
       find: "if Task.is_running_for(task, call_id) then",
       replace: "if task.state == 'running' then",
       primitive: "cron",
@@ -149,7 +150,7 @@ export const JOBS: Mistakes = {
   },
   "once/lua/acquire-and-begin.lua": {
     "result-ignored": {
-      what: "A key of once that has succeeded begins again.",
+      description: "A key of once that has succeeded begins again.",
       find: "  if task.state == 'succeeded' then",
       replace: "  if task.state == 'succeeded' and Clock.now() % 2 == 0 then",
       primitive: "once",
@@ -158,7 +159,7 @@ export const JOBS: Mistakes = {
   },
   "once/lua/finish-and-release.lua": {
     "lost-lease-records": {
-      what: "An attempt of once whose lease was lost overwrites a later one.",
+      description: "An attempt of once whose lease was lost overwrites a later one.",
       find: "if lock and is_held(lock) then",
       replace: "if lock then",
       primitive: "once",
@@ -167,9 +168,9 @@ export const JOBS: Mistakes = {
   },
   "cron/commands/job-reader.ts": {
     "history-believed": {
-      what: "Runs that the history shows as running are never updated.",
-      find: "if (running.length === 0) return found;",
-      replace: "if (running.length >= 0) return found;",
+      description: "Runs that the history shows as running are never updated.",
+      find: "if (runningRuns.length === 0) return foundJobs;",
+      replace: "if (runningRuns.length >= 0) return foundJobs;",
       primitive: "cron",
       seed: 132,
     },

@@ -1,16 +1,16 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in the quorum protocol. */
-export const QUORUM: Mistakes = {
+export const QUORUM_MUTATIONS: MutationsByFile = {
   "core/lua/vote.lua": {
     "any-token-taken": {
-      what: "A node takes the token that a client proposes, though it has a greater one.",
+      description: "A node takes the token that a client proposes, though it has a greater one.",
       find: "  return math.max(latest + 1, proposed_fence)",
       replace: "  return proposed_fence",
       seed: 1,
     },
     "votes-for-everybody": {
-      what: "A node gives its vote to each new attempt, even if another one has it.",
+      description: "A node gives its vote to each new attempt, even if another one has it.",
       find: "local busy = find_busy(locks)",
       replace: "for _, lock in ipairs(locks) do lock.record.holders = {} end\nlocal busy = find_busy(locks)",
       seed: 1,
@@ -18,21 +18,21 @@ export const QUORUM: Mistakes = {
   },
   "core/lua/lib/membership.lua": {
     "restart-votes-at-once": {
-      what: "A node that came back without its data, or is new, votes at once.",
+      description: "A node that came back without its data, or is new, votes at once.",
       find: "    state = Membership.RECOVERING,",
       replace: "    state = Membership.VOTING,",
       faults: ["lose-data", "isolate-server"],
       seed: 4,
     },
     "restart-waits-too-little": {
-      what: "A node that came back is admitted before the leases have ended that it forgot.",
+      description: "A node that came back is admitted before the leases have ended that it forgot.",
       find: "recovered_at = Clock.now() + recovery_ms,",
       replace: "recovered_at = Clock.now(),",
       faults: ["lose-data", "isolate-server"],
       seed: 16,
     },
     "restart-unnoticed": {
-      what: "A node that came back with an old copy of its data goes on as if it had all of it.",
+      description: "A node that came back with an old copy of its data goes on as if it had all of it.",
       find: "not member or has_restarted(member, run_id)",
       replace: "not member",
       faults: ["failover", "isolate-server"],
@@ -41,7 +41,7 @@ export const QUORUM: Mistakes = {
   },
   "core/lua/membership.lua": {
     "admitted-without-a-floor": {
-      what: "A node that forgot its fences goes on by its own clock.",
+      description: "A node that forgot its fences goes on by its own clock.",
       find: "member.max_fence, tonumber(min_fence))",
       replace: "member.max_fence)",
       faults: [],
@@ -49,7 +49,7 @@ export const QUORUM: Mistakes = {
   },
   "core/quorum/quorum.ts": {
     "majority-off-by-one": {
-      what: "Half of the nodes are enough.",
+      description: "Half of the nodes are enough.",
       find: "Math.floor(nodes.length / 2) + 1",
       replace: "Math.floor(nodes.length / 2)",
       seed: 1,
@@ -57,26 +57,26 @@ export const QUORUM: Mistakes = {
   },
   "core/quorum/acquire-majority.ts": {
     "nothing-given-back": {
-      what: "The votes of a failed try are not withdrawn.",
+      description: "The votes of a failed try are not withdrawn.",
       find: ".filter((node) => matches(ballot.votes.get(node)))",
       replace: ".filter(() => false)",
       faults: [],
       seed: 2,
     },
     "silent-nodes-left-out": {
-      what: "A failed try withdraws only the votes that it knows of.",
+      description: "A failed try withdraws only the votes that it knows of.",
       find: '(vote) => !vote || "error" in vote',
       replace: "() => false",
       seed: 26,
     },
     "smallest-fence": {
-      what: "The fencing token is the smallest that was proposed.",
+      description: "The fencing token is the smallest that was proposed.",
       find: "Math.max(...voters.flatMap(",
       replace: "Math.min(...voters.flatMap(",
       seed: 1,
     },
     "counted-from-the-answers": {
-      what: "A lease counts from the arrival of the answers.",
+      description: "A lease counts from the arrival of the answers.",
       find: `if (outcome.status === "granted" &&`,
       replace: `options.onSend?.();\n  if (outcome.status === "granted" &&`,
       faults: ["delay", "slow-server"],
@@ -85,23 +85,23 @@ export const QUORUM: Mistakes = {
   },
   "core/quorum/ballot.ts": {
     "no-write-back": {
-      what: "The greatest fencing token is not written to any node.",
+      description: "The greatest fencing token is not written to any node.",
       find: "if (!this.#client.writeBack || ",
       replace: "if (true || ",
       seed: 2,
     },
     "write-back-to-one": {
-      what: "The fencing token counts when one node has it.",
-      find: "recorders.length >= this.#client.majority) return recorders;",
-      replace: "recorders.length >= 1) return this.#countVoters();",
+      description: "The fencing token counts when one node has it.",
+      find: "confirmedVoters.length >= this.#client.majority) return confirmedVoters;",
+      replace: "confirmedVoters.length >= 1) return this.#getVoters();",
       seed: 2,
     },
   },
   "core/quorum/collect-replies.ts": {
     "extended-by-a-minority": {
-      what: "A lease continues if one node says so.",
-      find: "if (yes.length >= majority) return reachedBy(yes, majority);",
-      replace: "if (yes.length >= 1) return reachedBy(yes, 1);",
+      description: "A lease continues if one node says so.",
+      find: "if (yesVotes.length >= majority) return nthLargest(yesVotes, majority);",
+      replace: "if (yesVotes.length >= 1) return nthLargest(yesVotes, 1);",
       faults: ["isolate-server", "lose-request"],
       seed: 40,
     },

@@ -1,10 +1,10 @@
-import type { Mistakes } from "../mutant.ts";
+import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in background releases and in commands piggybacked on an acquire or release. */
-export const UPDATES: Mistakes = {
+export const UPDATE_MUTATIONS: MutationsByFile = {
   "core/lua/lib/write-once.lua": {
     "update-written-again": {
-      what: "A repeated request writes again, over the value of a later holder.",
+      description: "A repeated request writes again, over the value of a later holder.",
       find: "  local status = receipt or write_if_held(locks, lease, write)\n",
       replace:
         "  if receipt then write(function() end, false) end\n" +
@@ -15,7 +15,8 @@ export const UPDATES: Mistakes = {
       seed: 2,
     },
     "write-without-a-receipt": {
-      what: "A write that others wait for leaves no receipt, so its repetition does not get the first answer.",
+      description:
+        "A write that others wait for leaves no receipt, so its repetition does not get the first answer.",
       find: "  store_receipt(status, holder.expires_at)\n",
       replace: "",
       primitive: "update",
@@ -24,7 +25,7 @@ export const UPDATES: Mistakes = {
       seed: 2,
     },
     "update-without-the-lease": {
-      what: "A value is written although its lease has ended.",
+      description: "A value is written although its lease has ended.",
       find: "  if not holder then return 'lost' end\n",
       replace: "  if not holder then return write(function() end, false) end\n",
       primitive: "update",
@@ -34,7 +35,7 @@ export const UPDATES: Mistakes = {
   },
   "core/lua/commit-transaction.lua": {
     "stopped-transaction-begun-again": {
-      what: "The repetition of a stopped script applies the writes of a transaction a second time.",
+      description: "The repetition of a stopped script applies the writes of a transaction a second time.",
       find: "  if was_stopped then return 'uncertain' end\n",
       replace: "",
       primitive: "update",
@@ -44,7 +45,8 @@ export const UPDATES: Mistakes = {
   },
   "core/lua/write-and-release.lua": {
     "own-write-taken-for-a-conflict": {
-      what: "The repetition of a stopped script reports the value that it wrote as that of another writer.",
+      description:
+        "The repetition of a stopped script reports the value that it wrote as that of another writer.",
       find: "    begin()\n",
       replace: "",
       primitive: "update",
@@ -54,7 +56,7 @@ export const UPDATES: Mistakes = {
   },
   "core/calls/write-once.ts": {
     "unanswered-update-denied": {
-      what: "A write without an answer is reported as one that has not happened.",
+      description: "A write without an answer is reported as one that has not happened.",
       find: "throw mayHaveRun ? unknownOutcome(error) : error;",
       replace: "throw error;",
       primitive: "update",
@@ -65,7 +67,7 @@ export const UPDATES: Mistakes = {
   },
   "core/calls/background-releases.ts": {
     "own-release-in-the-way": {
-      what: "A client's next call overtakes its own release in the background.",
+      description: "A client's next call overtakes its own release in the background.",
       find: "return releases.length === 0 ? call()",
       replace: "return releases ? call()",
       primitive: "mutex",

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, fault, of, server, verdict } from "../test-support/event-builders.ts";
+import { a1, b1, eventsFor, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `once` history check", () => {
-  const check = (...events: HistoryEvent[]) => verdict("once", [a1.asks(0), ...events]);
+  const check = (...events: HistoryEvent[]) => findViolations("once", [a1.invokes(0), ...events]);
   const attempt = (id: string) => ({ attempt: id });
 
   it("reports a call that is granted the lock twice or after it failed", () => {
@@ -16,56 +16,60 @@ describe("the `once` history check", () => {
   });
 
   it("reports an attempt that gets two fencing tokens, unless the server lost data", () => {
-    const first = server(10, [a1.holds(50, 1, attempt("i"))]);
-    const again = (id: string) => server(70, [a1.holds(90, 2, attempt(id))]);
-    expect(check(first, server(60, []), again("i"))).toEqual([
+    const first = serverState(10, [a1.holds(50, 1, attempt("i"))]);
+    const again = (id: string) => serverState(70, [a1.holds(90, 2, attempt(id))]);
+    expect(check(first, serverState(60, []), again("i"))).toEqual([
       'the server held "x" for op a1 (client a) again at 70, for the same attempt with fencing token 2 after token 1',
     ]);
-    expect(check(first, server(60, []), again("ii"))).toEqual([]);
-    expect(check(first, fault(60, "exclusion"), server(60, []), again("i"))).toEqual([]);
+    expect(check(first, serverState(60, []), again("ii"))).toEqual([]);
+    expect(check(first, fault(60, "exclusion"), serverState(60, []), again("i"))).toEqual([]);
   });
 
   it("accepts a repeated grant after enough other grants for the server to forget the first", () => {
-    const others = Array.from({ length: 3 }, (_, i) => server(20 + i, [of(`b${i}`).holds(90, 2 + i)]));
-    const events = [server(10, [a1.holds(90, 1)]), ...others, server(70, [a1.holds(90, 9)])];
-    expect(verdict("once", events, { remembered: 3 })).toEqual([]);
-    expect(verdict("once", events, { remembered: 4 })).toHaveLength(1);
+    const others = Array.from({ length: 3 }, (_, i) =>
+      serverState(20 + i, [eventsFor(`b${i}`).holds(90, 2 + i)]),
+    );
+    const events = [serverState(10, [a1.holds(90, 1)]), ...others, serverState(70, [a1.holds(90, 9)])];
+    expect(findViolations("once", events, { remembered: 3 })).toEqual([]);
+    expect(findViolations("once", events, { remembered: 4 })).toHaveLength(1);
   });
 
   it("reports a call that holds two leases at once, but doesn't count an extension as a second lease", () => {
     const twice = (until: number) => {
       const holders = [a1.holds(until, 1, attempt("i")), a1.holds(90, 2, attempt("ii"))];
-      const states = [server(10, holders.slice(0, 1)), server(50, holders)];
+      const states = [serverState(10, holders.slice(0, 1)), serverState(50, holders)];
       return check(...states.map((state) => ({ ...state, capacity: 2 })));
     };
     expect(twice(60)).toEqual(['the server held "x" for op a1 (client a) twice at 50']);
     expect(twice(50)).toEqual([]);
-    expect(check(server(10, [a1.holds(50, 1)]), server(30, [a1.holds(80, 1)]), server(80, []))).toEqual([]);
+    expect(
+      check(serverState(10, [a1.holds(50, 1)]), serverState(30, [a1.holds(80, 1)]), serverState(80, [])),
+    ).toEqual([]);
   });
 
   it("reports a call that is queued twice, or is queued while it holds the lock", () => {
-    expect(check(server(10, [], ["a1"]), server(20, [], ["a1", "b1", "a1"]))).toEqual([
+    expect(check(serverState(10, [], ["a1"]), serverState(20, [], ["a1", "b1", "a1"]))).toEqual([
       'op a1 (client a) waits for "x" at 20 though it already waits for it',
     ]);
-    expect(check(server(10, [a1.holds(50, 1)], ["a1"]))).toEqual([
+    expect(check(serverState(10, [a1.holds(50, 1)], ["a1"]))).toEqual([
       'op a1 (client a) waits for "x" at 10 though it already holds it',
     ]);
-    expect(check(server(60, [a1.holds(50, 1)], ["a1"]))).toEqual([]);
+    expect(check(serverState(60, [a1.holds(50, 1)], ["a1"]))).toEqual([]);
   });
 });
 
 describe("the `withdrawals` history check", () => {
   const check = (...events: HistoryEvent[]) =>
-    verdict("withdrawals", [a1.asks(0), b1.asks(0), a1.unknown(10), ...events]);
-  const held = server(5, [a1.holds(100, 1)]);
-  const late = server(30, [a1.holds(100, 1)]);
+    findViolations("withdrawals", [a1.invokes(0), b1.invokes(0), a1.unknown(10), ...events]);
+  const held = serverState(5, [a1.holds(100, 1)]);
+  const late = serverState(30, [a1.holds(100, 1)]);
 
   it("reports a canceled attempt that still holds the lock or is still queued", () => {
-    expect(check(held, server(20, []), a1.withdrawn(20), server(30, [], ["b1"]))).toEqual([]);
-    expect(check(held, a1.withdrawn(20), server(30, []))).toEqual([
+    expect(check(held, serverState(20, []), a1.withdrawn(20), serverState(30, [], ["b1"]))).toEqual([]);
+    expect(check(held, a1.withdrawn(20), serverState(30, []))).toEqual([
       'op a1 (client a) had its request for "x" canceled at 20, but still holds the lock at 20',
     ]);
-    expect(check(server(5, [b1.holds(100, 1)], ["a1"]), a1.withdrawn(20))).toEqual([
+    expect(check(serverState(5, [b1.holds(100, 1)], ["a1"]), a1.withdrawn(20))).toEqual([
       'op a1 (client a) had its request for "x" canceled at 20, but still waits for the lock at 20',
     ]);
   });
@@ -79,7 +83,7 @@ describe("the `withdrawals` history check", () => {
 
   it("accepts a grant to a new attempt of the same call after a cancellation", () => {
     const first = { ...a1.withdrawn(20), attempt: "1" } as HistoryEvent;
-    expect(check(first, server(30, [a1.holds(100, 1, { attempt: "2" })]))).toEqual([]);
-    expect(check(first, server(30, [a1.holds(100, 1, { attempt: "1" })]))).toHaveLength(1);
+    expect(check(first, serverState(30, [a1.holds(100, 1, { attempt: "2" })]))).toEqual([]);
+    expect(check(first, serverState(30, [a1.holds(100, 1, { attempt: "1" })]))).toHaveLength(1);
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { Fault, HistoryEvent } from "../events.ts";
-import { a1, fault, verdict } from "../test-support/event-builders.ts";
+import { a1, fault, findViolations } from "../test-support/event-builders.ts";
 
 describe("the `outages` history check", () => {
-  const granted = [a1.asks(0, { ttlMs: 10_000, lastsMs: 60_000 }), a1.granted(10, 9900, 1)];
+  const granted = [a1.invokes(0, { ttlMs: 10_000, lastsMs: 60_000 }), a1.granted(10, 9900, 1)];
   const check = (during: Fault) =>
-    verdict("outages", [...granted, during, a1.lost(9900)], { recoveryMs: 1200 });
+    findViolations("outages", [...granted, during, a1.lost(9900)], { recoveryMs: 1200 });
   const outage = (until: number, more: Partial<Fault> = {}) =>
     fault(3000, "nothing", { until, only: "requests", ...more });
 
@@ -23,7 +23,7 @@ describe("the `outages` history check", () => {
 
   it("ignores a lease that expires while its release is in flight", () => {
     const events = [...granted, a1.releasing(3000), outage(3000), a1.lost(9900)];
-    expect(verdict("outages", events, { recoveryMs: 1200 })).toEqual([]);
+    expect(findViolations("outages", events, { recoveryMs: 1200 })).toEqual([]);
   });
 
   it("accepts a lost lease if the client itself was paused", () => {
@@ -32,9 +32,9 @@ describe("the `outages` history check", () => {
 });
 
 describe("the `availability` history check", () => {
-  const call = [a1.asks(1000, { ttlMs: 5000 }), { ...a1.unknown(1100), unavailable: true }];
+  const call = [a1.invokes(1000, { ttlMs: 5000 }), { ...a1.unknown(1100), unavailable: true }];
   const check = (...faults: HistoryEvent[]) =>
-    verdict("availability", [...faults, ...call], { promptMs: 100, aftermathMs: 500 });
+    findViolations("availability", [...faults, ...call], { promptMs: 100, aftermathMs: 500 });
 
   it("reports a call that fails as unavailable when there was no fault", () => {
     expect(check()).toEqual([
@@ -46,10 +46,10 @@ describe("the `availability` history check", () => {
   it("reports a non-waiting call that takes longer than tryMs to fail as unavailable", () => {
     const events = [
       fault(0, "nothing"),
-      a1.asks(0, { waits: false }),
+      a1.invokes(0, { waits: false }),
       { ...a1.unknown(9000), unavailable: true },
     ];
-    expect(verdict("availability", events, { promptMs: 100, aftermathMs: 500, tryMs: 5000 })).toEqual([
+    expect(findViolations("availability", events, { promptMs: 100, aftermathMs: 500, tryMs: 5000 })).toEqual([
       "op a1 (client a) was a non-waiting call, but took 9000 ms to report that the server was unavailable",
     ]);
   });

@@ -1,7 +1,7 @@
 import type { Check } from "../check.ts";
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
-const SHORTEST = 0.97;
+const MIN_DURATION_FACTOR = 0.97;
 
 /** A renewing lease survives any outage that ends `recoveryMs` before the lease expires. */
 export const outages: Check = ({ operations, faults }, { recoveryMs }, report) => {
@@ -14,11 +14,15 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     // lease on the server. This can happen during an update, where the client treats the lease as active until the
     // release returns.
     if (record.releasing && record.releasing.at <= lost.at) continue;
-    const calmFrom = lost.at - recoveryMs;
-    if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;
-    const during = faults.during(record, invoked.at, lost.at).filter(({ only }) => only !== "notifications");
-    if (during.some(({ only, at, until = at }) => only !== "requests" || until >= calmFrom)) continue;
-    const endedAt = Math.max(granted.at, ...during.map(({ at, until = at }) => until));
+    const recoveryStart = lost.at - recoveryMs;
+    if (recoveryStart < granted.at || lost.at >= invoked.at + lastsMs * MIN_DURATION_FACTOR - recoveryMs)
+      continue;
+    const overlappingFaults = faults
+      .during(record, invoked.at, lost.at)
+      .filter(({ only }) => only !== "notifications");
+    if (overlappingFaults.some(({ only, at, until = at }) => only !== "requests" || until >= recoveryStart))
+      continue;
+    const endedAt = Math.max(granted.at, ...overlappingFaults.map(({ at, until = at }) => until));
     report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had responded to every request since ${{ at: endedAt }}`;
   }
 };
@@ -27,20 +31,25 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
  * Checks that a call fails with "server unavailable" only if there was a fault, or if the call allowed too little time
  * for a response. A non-waiting call must report this error within `tryMs`.
  */
-export const availability: Check = ({ operations, faults }, measures, report) => {
-  const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = measures;
+export const availability: Check = ({ operations, faults }, checkOptions, report) => {
+  const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = checkOptions;
   if (promptMs === undefined) return;
   for (const { op, client, invoked, ended, waits, names } of operations.values()) {
     if (!ended?.unavailable) continue;
     const tookMs = Math.round(ended.at - invoked.at);
-    if (!waits && names.length === 1 && tookMs > tryMs && !faults.late(client).overlap(invoked.at, ended.at))
+    if (
+      !waits &&
+      names.length === 1 &&
+      tookMs > tryMs &&
+      !faults.delayedResponses(client).overlap(invoked.at, ended.at)
+    )
       report`${ended.at}: ${{ op }} was a non-waiting call, but took ${tookMs} ms to report that the server was unavailable`;
 
     const { ttlMs = promptMs, waitMs = promptMs } = invoked;
     if (Math.min(ttlMs, waitMs) < promptMs) continue;
     // Ignore a pause that ended just as the call started.
     const from = invoked.at + toleranceMs;
-    if (faults.felt(client, from, Math.max(ended.at, from), aftermathMs)) continue;
+    if (faults.wasAffected(client, from, Math.max(ended.at, from), aftermathMs)) continue;
     report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server was unavailable, though there was no fault`;
   }
 };

@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent, ServerHolder } from "../events.ts";
 import { linearizable } from "../linearizable/linearizable.ts";
-import { a1, b1, end, fault, server, verdict } from "../test-support/event-builders.ts";
+import { a1, b1, end, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 const ALL = 100;
 const [reader, writer] = [1, ALL].map((weight) => ({ capacity: ALL, weight }));
 const all = { weight: ALL };
-const state = (at: number, ...holders: ServerHolder[]) => server(at, holders, [], { capacity: ALL });
-const check = (promise: string, ...events: HistoryEvent[]) => verdict(promise, [...events, end(1000)]);
+const state = (at: number, ...holders: ServerHolder[]) => serverState(at, holders, [], { capacity: ALL });
+const check = (promise: string, ...events: HistoryEvent[]) => findViolations(promise, [...events, end(1000)]);
 const EVERY = "exclusion capacity agreement fences once conversions answers claims loss".split(" ");
 const clean = (...events: HistoryEvent[]) => EVERY.flatMap((promise) => check(promise, ...events));
 
 /** A writer downgrades, and another reader is granted the lock. */
 const downgrade = [
-  a1.asks(0, writer),
+  a1.invokes(0, writer),
   state(5, a1.holds(900, 1, all)),
   a1.granted(10, 800, 1),
-  b1.asks(15, reader),
+  b1.invokes(15, reader),
   a1.converting(20, 1),
   state(25, a1.holds(900, 2), b1.holds(900, 3)),
   b1.granted(28, 800, 3),
@@ -28,7 +28,7 @@ const downgrade = [
 
 /** The only reader upgrades. */
 const upgrade = [
-  a1.asks(0, reader),
+  a1.invokes(0, reader),
   state(5, a1.holds(900, 1)),
   a1.granted(10, 800, 1),
   a1.converting(20, ALL),
@@ -74,9 +74,9 @@ describe("history checks on the weight of an upgraded or downgraded lease", () =
   it("`exclusion` counts a downgrade from its request, but an upgrade only from its reply", () => {
     // The reader acquires the lock before the writer requests a downgrade.
     const both = [a1.granted(10, 800), b1.granted(15, 700)];
-    const early = [a1.asks(0, writer), b1.asks(0, reader), ...both, a1.converting(20, 1)];
+    const early = [a1.invokes(0, writer), b1.invokes(0, reader), ...both, a1.converting(20, 1)];
     expect(check("exclusion", ...early)).toHaveLength(1);
-    const besides = [a1.asks(0, reader), b1.asks(0, reader), ...both, a1.converting(20, ALL)];
+    const besides = [a1.invokes(0, reader), b1.invokes(0, reader), ...both, a1.converting(20, ALL)];
     expect(check("exclusion", ...besides, a1.refused(30))).toEqual([]);
     expect(check("exclusion", ...besides, a1.converted(30))).toEqual([
       'op a1 (client a) relied on "x" from 30 until 800 while op b1 (client b) relied on it until 700',
@@ -111,7 +111,7 @@ describe("history checks on the fencing token of an upgraded or downgraded lease
       'the server gave op a1 (client a) more weight on "x" without a new fencing token (1)',
       'the lock gave op a1 (client a) fencing token 1 for "x" after giving token 1 to op a1 (client a)',
     ]);
-    const other = [b1.asks(0, reader), b1.granted(3, 50, 7), b1.releasing(4)];
+    const other = [b1.invokes(0, reader), b1.granted(3, 50, 7), b1.releasing(4)];
     expect(check("fences", ...other, ...upgrade.filter(({ type }) => type !== "server"))).toHaveLength(2);
   });
 
@@ -121,8 +121,8 @@ describe("history checks on the fencing token of an upgraded or downgraded lease
   });
 
   it("`fences` accepts an older token if an earlier request for the same downgrade got no reply", () => {
-    const writes = [a1.asks(0, writer), a1.granted(10, 800, 2)];
-    const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
+    const writes = [a1.invokes(0, writer), a1.granted(10, 800, 2)];
+    const reads = [b1.invokes(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
     const unanswered = [a1.converting(20, 1), ...reads, a1.converting(50, ALL), a1.converting(60, 1)];
     expect(check("fences", ...writes, ...unanswered, a1.converted(70, 3))).toEqual([]);
 
@@ -132,13 +132,13 @@ describe("history checks on the fencing token of an upgraded or downgraded lease
     expect(check("fences", ...writes, ...reads, a1.converting(60, 1), a1.converted(70, 3))).toEqual(older);
     // A writer's token must exceed every reader's, regardless of when it was requested.
     const upgrades = [a1.converting(20, ALL), ...reads, a1.converting(60, ALL), a1.converted(70, 3)];
-    expect(check("fences", a1.asks(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
+    expect(check("fences", a1.invokes(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
   });
 
   it("`fences` reports an older token if the unanswered downgrade came before a completed upgrade", () => {
     const answered = [a1.converting(12, 1), a1.converting(14, ALL), a1.converted(16, 3)];
-    const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
-    const events = [a1.asks(0, writer), a1.granted(10, 800, 2), ...answered, ...reads];
+    const reads = [b1.invokes(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
+    const events = [a1.invokes(0, writer), a1.granted(10, 800, 2), ...answered, ...reads];
     expect(check("fences", ...events, a1.converting(60, 1), a1.converted(70, 4))).toHaveLength(1);
   });
 
@@ -152,7 +152,7 @@ describe("the linearizability check", () => {
   it("accounts for upgrades and downgrades using only client events", () => {
     const seen = (events: readonly HistoryEvent[]) =>
       linearizable(events.filter(({ type }) => type !== "server"));
-    const turnedAway = [b1.asks(40, { capacity: ALL, weight: 1, waits: false }), b1.failed(50)];
+    const turnedAway = [b1.invokes(40, { capacity: ALL, weight: 1, waits: false }), b1.failed(50)];
     expect(seen(downgrade)).toMatchObject({ verdict: "linearizable" });
     expect(seen([...upgrade, ...turnedAway])).toMatchObject({ verdict: "linearizable" });
     expect(seen([...upgrade.slice(0, 3), ...turnedAway])).toMatchObject({ verdict: "not linearizable" });

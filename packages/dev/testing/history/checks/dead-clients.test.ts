@@ -1,19 +1,28 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, c1, end, fault, of, server, verdict } from "../test-support/event-builders.ts";
+import {
+  a1,
+  b1,
+  c1,
+  end,
+  eventsFor,
+  fault,
+  findViolations,
+  serverState,
+} from "../test-support/event-builders.ts";
 
 describe("the `successors` history check", () => {
   const terms = { ttlMs: 1000, claimMs: 100 };
   const kill = (client: string) => fault(50, "client", { client, until: Number.POSITIVE_INFINITY });
   /** The holder "a1" and a waiter die. Then "b1" acquires the lock. */
   const check = (waiter: string, grantedAt: number) =>
-    verdict(
+    findViolations(
       "successors",
       [
-        ...[a1, of(waiter), b1].map(({ asks }) => asks(0, terms)),
-        server(10, [a1.holds(1000, 1)], [waiter, "b1"]),
+        ...[a1, eventsFor(waiter), b1].map(({ invokes: asks }) => asks(0, terms)),
+        serverState(10, [a1.holds(1000, 1)], [waiter, "b1"]),
         ...[...new Set(["a", waiter.charAt(0)])].map(kill),
-        server(grantedAt, [b1.holds(grantedAt + 1000, 2)]),
+        serverState(grantedAt, [b1.holds(grantedAt + 1000, 2)]),
         end(5000),
       ],
       { skipsDead: true, promptMs: 10 },
@@ -34,12 +43,16 @@ describe("the `successors` history check", () => {
 
 describe("the `last-look` history check", () => {
   const check = (...events: HistoryEvent[]) =>
-    verdict("last-look", [a1.asks(0, { waitMs: 1000 }), c1.asks(0), ...events, a1.failed(1000)], {
-      promptMs: 100,
-      travelMs: 50,
-      aftermathMs: 500,
-    });
-  const reserved = server(800, [a1.holds(2800, 2)]);
+    findViolations(
+      "last-look",
+      [a1.invokes(0, { waitMs: 1000 }), c1.invokes(0), ...events, a1.failed(1000)],
+      {
+        promptMs: 100,
+        travelMs: 50,
+        aftermathMs: 500,
+      },
+    );
+  const reserved = serverState(800, [a1.holds(2800, 2)]);
 
   it("reports a waiter that times out while the lock is reserved for it, even if its notification was lost", () => {
     expect(check(reserved, fault(800, "nothing", { only: "notifications" }))).toEqual([
@@ -48,8 +61,8 @@ describe("the `last-look` history check", () => {
   });
 
   it("reports a first waiter that times out while the lock is free", () => {
-    expect(check(server(10, [c1.holds(900, 1)], ["a1"]))).toHaveLength(1);
-    expect(check(server(10, [c1.holds(1100, 1)], ["a1"]))).toEqual([]);
+    expect(check(serverState(10, [c1.holds(900, 1)], ["a1"]))).toHaveLength(1);
+    expect(check(serverState(10, [c1.holds(1100, 1)], ["a1"]))).toEqual([]);
   });
 
   it("accepts a timeout on a reserved lock if a request was lost", () => {

@@ -1,9 +1,9 @@
-import { type Check, perName } from "../check.ts";
-import { exemptFrom, type History, type NameHistory } from "../history.ts";
+import { type Check, perLock } from "../check.ts";
+import { exemptFrom, type History, type LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { listStretches, type Stretch } from "./conversions.ts";
+import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
 
-interface Span extends Stretch {
+interface Span extends WeightPeriod {
   readonly record: OperationRecord;
 }
 
@@ -12,15 +12,15 @@ interface Span extends Stretch {
  * end times of the lock's leases in order. If one lease ends at the same time as another starts, the end is processed
  * first.
  */
-export const exclusion: Check = perName((named, _, report) => {
-  const { name } = named;
-  const begins = spans(named);
-  const ends = [...begins].sort((a, b) => a.to - b.to);
+export const exclusion: Check = perLock((lock, _, report) => {
+  const { name } = lock;
+  const byStart = listSpans(lock);
+  const byEnd = [...byStart].sort((a, b) => a.to - b.to);
   const active = new Set<Span>();
   let weight = 0;
-  let ended = 0;
-  for (const span of begins) {
-    for (let next = ends[ended]; next && next.to <= span.from; next = ends[++ended])
+  let endedCount = 0;
+  for (const span of byStart) {
+    for (let next = byEnd[endedCount]; next && next.to <= span.from; next = byEnd[++endedCount])
       if (active.delete(next)) weight -= next.weight;
     active.add(span);
     weight += span.weight;
@@ -30,35 +30,35 @@ export const exclusion: Check = perName((named, _, report) => {
     const { op } = span.record;
     const others = [...active].filter(({ record }) => record.op !== op).sort((a, b) => b.to - a.to);
     const [first] = others;
-    const more = others.length > 1 ? ` and ${others.length - 1} more also relied on it` : "";
+    const othersText = others.length > 1 ? ` and ${others.length - 1} more also relied on it` : "";
     if (first)
-      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: first.record.op }} relied on it until ${{ at: first.to }}${more}${{ besides: others.map(({ record }) => record.op) }}`;
+      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: first.record.op }} relied on it until ${{ at: first.to }}${othersText}${{ besides: others.map(({ record }) => record.op) }}`;
     else
       report`${from}: ${{ op }} was granted ${{ name }} at ${{ at: from }} with more weight than the capacity`;
   }
 });
 
-function spans(name: NameHistory): Span[] {
-  const found = name.granted.flatMap((record) => {
-    const to = Math.min(record.reliance?.to ?? 0, exemptFrom(name, record));
-    return listStretches(record, to).map((stretch) => ({ record, ...stretch }));
+function listSpans(lock: LockHistory): Span[] {
+  const allSpans = lock.granted.flatMap((record) => {
+    const to = Math.min(record.trustedPeriod?.to ?? 0, exemptFrom(lock, record));
+    return listWeightPeriods(record, to).map((period) => ({ record, ...period }));
   });
-  return found.sort((a, b) => a.from - b.from);
+  return allSpans.sort((a, b) => a.from - b.from);
 }
 
 /**
  * A lease's remaining time never exceeds the longest requested TTL, because renewals don't accumulate. Renewals also
  * stop after the maximum hold time.
  */
-export const renewal: Check = perName(({ history, name, states }, measures, report) => {
-  const { toleranceMs, promptMs = Number.POSITIVE_INFINITY } = measures;
+export const renewal: Check = perLock(({ history, name, states }, checkOptions, report) => {
+  const { toleranceMs, promptMs = Number.POSITIVE_INFINITY } = checkOptions;
   const reported = new Set<string>();
   for (const { at, holders } of states)
     for (const { op, until } of holders) {
       const record = history.operations.get(op);
       if (!record || reported.has(op)) continue;
       const ttlMs = longestTtl(record, at);
-      if (until > holdEnd(history, record, at, promptMs))
+      if (until > maxHoldDeadline(history, record, at, promptMs))
         report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though the lease is limited to ${record.invoked.lastsMs} ms`;
       else if (until > at + ttlMs + toleranceMs && !history.faults.exclusion.overlap(record.invoked.at, at))
         report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, which exceeds the longest requested TTL (${ttlMs} ms from ${{ at }})`;
@@ -68,13 +68,13 @@ export const renewal: Check = perName(({ history, name, states }, measures, repo
 });
 
 /** The server's clock may be slower by this factor. */
-const LONGEST = 1.02;
+const SLOW_CLOCK_FACTOR = 1.02;
 
 /**
  * Returns the time by which a renewing lease must end. Returns `Infinity` if the lease has no maximum hold time, if it
  * was extended manually, or if a fault affected its client.
  */
-function holdEnd(
+function maxHoldDeadline(
   { faults }: History,
   { client, invoked, granted, extending }: OperationRecord,
   at: number,
@@ -85,17 +85,17 @@ function holdEnd(
     lastsMs === undefined ||
     !granted ||
     extending.length > 0 ||
-    faults.touching(client).overlap(invoked.at, at)
+    faults.affecting(client).overlap(invoked.at, at)
   )
     return Number.POSITIVE_INFINITY;
   // The hold time starts when the client confirms the grant, which can take up to one claim window. If the lease
   // doesn't renew, add that window to the limit.
-  const confirmedMs = lastsMs > ttlMs ? 0 : claimMs;
-  return granted.at + confirmedMs + Math.max(lastsMs, ttlMs) * LONGEST + promptMs;
+  const confirmWindowMs = lastsMs > ttlMs ? 0 : claimMs;
+  return granted.at + confirmWindowMs + Math.max(lastsMs, ttlMs) * SLOW_CLOCK_FACTOR + promptMs;
 }
 
 function longestTtl({ invoked, extending }: OperationRecord, at: number): number {
   let longest = invoked.ttlMs ?? Number.POSITIVE_INFINITY;
-  for (const asked of extending) if (asked.at <= at) longest = Math.max(longest, asked.ttlMs);
+  for (const extension of extending) if (extension.at <= at) longest = Math.max(longest, extension.ttlMs);
   return longest;
 }

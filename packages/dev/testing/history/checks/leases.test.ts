@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, end, fault, server, verdict } from "../test-support/event-builders.ts";
+import { a1, b1, end, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `agreement` history check", () => {
-  const check = (...events: HistoryEvent[]) => verdict("agreement", [a1.asks(0), ...events]);
-  const held = server(10, [a1.holds(100, 1)]);
+  const check = (...events: HistoryEvent[]) => findViolations("agreement", [a1.invokes(0), ...events]);
+  const held = serverState(10, [a1.holds(100, 1)]);
   const relies = a1.granted(20, 90, 1);
 
   it("accepts a client that relies on its lease only while the server holds it", () => {
-    const renewed = [server(50, [a1.holds(150, 1)]), a1.extended(60, 140)];
-    expect(check(held, relies, ...renewed, a1.releasing(120), server(130, []))).toEqual([]);
+    const renewed = [serverState(50, [a1.holds(150, 1)]), a1.extended(60, 140)];
+    expect(check(held, relies, ...renewed, a1.releasing(120), serverState(130, []))).toEqual([]);
     expect(check(a1.granted(20, 90, 2)), "without server states").toEqual([]);
   });
 
@@ -17,13 +17,13 @@ describe("the `agreement` history check", () => {
     expect(check(held, a1.granted(20, 110, 1))).toEqual([
       'op a1 (client a) relied on "x" from 20 until 110, but the server removed the lease at 100',
     ]);
-    expect(check(relies, server(30, [a1.holds(100, 1)]))).toEqual([
+    expect(check(relies, serverState(30, [a1.holds(100, 1)]))).toEqual([
       'op a1 (client a) relied on "x" from 20 until 90, but the lease did not start on the server until 30',
     ]);
-    expect(check(server(5, []), a1.granted(20, 90))).toEqual([
+    expect(check(serverState(5, []), a1.granted(20, 90))).toEqual([
       'op a1 (client a) relied on "x" from 20 until 90, but the server had no such lease',
     ]);
-    const gap = [server(10, [a1.holds(50, 1)]), relies, server(60, [a1.holds(100, 1)])];
+    const gap = [serverState(10, [a1.holds(50, 1)]), relies, serverState(60, [a1.holds(100, 1)])];
     expect(check(...gap)).toHaveLength(1);
   });
 
@@ -34,13 +34,13 @@ describe("the `agreement` history check", () => {
   });
 
   it("ignores leases that the server lost in a fault", () => {
-    expect(check(held, relies, fault(50, "exclusion"), server(50, []))).toEqual([]);
-    expect(check(held, relies, server(50, []))).toHaveLength(1);
+    expect(check(held, relies, fault(50, "exclusion"), serverState(50, []))).toEqual([]);
+    expect(check(held, relies, serverState(50, []))).toHaveLength(1);
   });
 });
 
 describe("the `answers` history check", () => {
-  const check = (...events: HistoryEvent[]) => verdict("answers", [a1.asks(0), ...events]);
+  const check = (...events: HistoryEvent[]) => findViolations("answers", [a1.invokes(0), ...events]);
 
   it("reports a call that returns an already expired lease", () => {
     expect(check(a1.granted(10, 10), a1.lost(10))).toEqual([
@@ -56,39 +56,39 @@ describe("the `answers` history check", () => {
   });
 
   it("reports a release that returns 'lost' if that release is what ended the lease", () => {
-    const held = [server(5, [a1.holds(100, 1)]), a1.granted(10, 90, 1)];
-    const [letGo, gone, answer] = [a1.releasing(20), server(25, []), a1.released(30, "lost")];
+    const held = [serverState(5, [a1.holds(100, 1)]), a1.granted(10, 90, 1)];
+    const [letGo, gone, answer] = [a1.releasing(20), serverState(25, []), a1.released(30, "lost")];
     expect(check(...held, letGo, gone, answer)).toEqual([
       'op a1 (client a) was told that it lost its lease on "x", but its own release ended it at 25',
     ]);
     expect(check(...held, letGo, gone, a1.released(30, "released"))).toEqual([]);
-    expect(check(...held, server(15, []), letGo, answer)).toEqual([]);
+    expect(check(...held, serverState(15, []), letGo, answer)).toEqual([]);
     expect(check(...held, letGo, gone, fault(26, "exclusion"), answer)).toEqual([]);
   });
 });
 
 it("the `capacity` history check reports unexpired holders that exceed the capacity, even after a fault", () => {
   const both = (weight: number, until: number) =>
-    server(50, [a1.holds(until, 1, { weight: 2 }), b1.holds(100, 2, { weight })], [], { capacity: 3 });
-  expect(verdict("capacity", [both(1, 100)])).toEqual([]);
-  expect(verdict("capacity", [both(2, 50)])).toEqual([]);
-  expect(verdict("capacity", [a1.asks(0), fault(5, "exclusion"), both(2, 100)])).toEqual([
+    serverState(50, [a1.holds(until, 1, { weight: 2 }), b1.holds(100, 2, { weight })], [], { capacity: 3 });
+  expect(findViolations("capacity", [both(1, 100)])).toEqual([]);
+  expect(findViolations("capacity", [both(2, 50)])).toEqual([]);
+  expect(findViolations("capacity", [a1.invokes(0), fault(5, "exclusion"), both(2, 100)])).toEqual([
     'the server holds "x" for op a1 (client a) and op b1, with a total weight of 4, which exceeds the capacity of 3',
   ]);
 });
 
 describe("the `lasting` history check", () => {
   const measures = { promptMs: 10, aftermathMs: 50 };
-  const asked = a1.asks(100, { ttlMs: 1000, claimMs: 100, lastsMs: 5000 });
+  const asked = a1.invokes(100, { ttlMs: 1000, claimMs: 100, lastsMs: 5000 });
   const [gets, loses] = [a1.granted(110, 200), a1.lost(1110)];
-  const check = (...events: HistoryEvent[]) => verdict("lasting", events, measures);
+  const check = (...events: HistoryEvent[]) => findViolations("lasting", events, measures);
 
   it("reports a lease that is lost early when there was no fault", () => {
     expect(check(asked, gets, loses)).toEqual([
       "op a1 (client a) was granted its lease at 110 and lost it at 1110, though it should have lasted 5000 ms and there was no fault",
     ]);
     expect(check(asked, gets, a1.lost(5000))).toEqual([]);
-    expect(verdict("lasting", [asked, gets, loses]), "without promptMs").toEqual([]);
+    expect(findViolations("lasting", [asked, gets, loses]), "without promptMs").toEqual([]);
   });
 
   it("accepts an early loss if the client had a fault or the claim window was too short to confirm", () => {
@@ -96,14 +96,14 @@ describe("the `lasting` history check", () => {
     expect(check(fault(70, "nothing", { client: "a" }), asked, gets, loses)).toEqual([]);
     expect(check(fault(20, "nothing", { client: "a" }), asked, gets, loses)).toHaveLength(1);
     expect(check(fault(105, "nothing", { client: "b" }), asked, gets, loses)).toHaveLength(1);
-    const short = a1.asks(100, { ttlMs: 1000, claimMs: 5, lastsMs: 5000 });
+    const short = a1.invokes(100, { ttlMs: 1000, claimMs: 5, lastsMs: 5000 });
     expect(check(short, a1.granted(110, 112), a1.lost(112))).toEqual([]);
   });
 });
 
 describe("the `loss` history check", () => {
-  const held = [a1.asks(0), a1.granted(10, 100)];
-  const check = (...events: HistoryEvent[]) => verdict("loss", [...held, ...events, end(1000)]);
+  const held = [a1.invokes(0), a1.granted(10, 100)];
+  const check = (...events: HistoryEvent[]) => findViolations("loss", [...held, ...events, end(1000)]);
 
   it("reports a holder that detects the loss of its lease late or never", () => {
     expect(check(a1.lost(90))).toEqual([]);
@@ -114,8 +114,8 @@ describe("the `loss` history check", () => {
       "op a1 (client a) had a lease that was only valid until 100, but it did not detect the loss until 130",
     ]);
     expect(check(a1.lost(103)), "within the tolerance").toEqual([]);
-    expect(verdict("loss", [...held, a1.lost(103), end(1000)], { toleranceMs: 2 })).toHaveLength(1);
-    expect(verdict("loss", [...held, end(90)]), "before it ends").toEqual([]);
+    expect(findViolations("loss", [...held, a1.lost(103), end(1000)], { toleranceMs: 2 })).toHaveLength(1);
+    expect(findViolations("loss", [...held, end(90)]), "before it ends").toEqual([]);
   });
 
   it("uses the expiry from the latest extension, and ignores leases released before they expire", () => {
@@ -140,11 +140,17 @@ describe("the `loss` history check", () => {
 
     it("accepts a late release only if the holder's clocks had stopped and the server still had the lease", () => {
       const release = (clockLagMs: number, ...states: HistoryEvent[]) =>
-        check(frozen, ...states, { ...a1.releasing(501), clockLagMs }, server(505, []), a1.released(510));
-      const stored = server(60, [a1.holds(110, 1)]);
+        check(
+          frozen,
+          ...states,
+          { ...a1.releasing(501), clockLagMs },
+          serverState(505, []),
+          a1.released(510),
+        );
+      const stored = serverState(60, [a1.holds(110, 1)]);
       expect(release(420, stored)).toEqual([]);
       expect(release(380, stored), "its clocks showed the loss").toHaveLength(1);
-      expect(release(420, stored, server(200, [b1.holds(300, 2)])), "another holder").toHaveLength(1);
+      expect(release(420, stored, serverState(200, [b1.holds(300, 2)])), "another holder").toHaveLength(1);
       expect(release(420), "without server states").toHaveLength(1);
     });
 

@@ -1,50 +1,51 @@
-import { type Check, perName, timeWords } from "../check.ts";
+import { type Check, formatTime, perLock } from "../check.ts";
 import type { Granted, Releasing } from "../events.ts";
 import { exemptFrom, type History } from "../history.ts";
-import { bounded, listFences, type OperationRecord } from "../operation-record.ts";
-import type { Serve } from "../server-holds.ts";
-import { listStretches, type Stretch } from "./conversions.ts";
+import { clampWeight, listFences, type OperationRecord } from "../operation-record.ts";
+import type { ServerHold } from "../server-holds.ts";
+import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */
-export const agreement: Check = perName((named, _, report) => {
-  const { name, states, granted, served } = named;
+export const serverAgreement: Check = perLock((lock, _, report) => {
+  const { name, states, granted, serverHolds } = lock;
   if (states.length === 0) return;
   for (const record of granted) {
-    const { op, reliance } = record;
-    const to = Math.min(reliance?.to ?? 0, exemptFrom(named, record));
-    const serves = served.of(op);
-    for (const stretch of listStretches(record, to)) {
-      const gap = gapIn(stretch, serves);
+    const { op, trustedPeriod } = record;
+    const to = Math.min(trustedPeriod?.to ?? 0, exemptFrom(lock, record));
+    const holds = serverHolds.of(op);
+    for (const period of listWeightPeriods(record, to)) {
+      const gap = findGap(period, holds);
       if (gap)
-        report`${gap.at}: ${{ op }} relied on ${{ name }} from ${{ at: stretch.from }} until ${{ at: stretch.to }}, but ${gap.text}`;
+        report`${gap.at}: ${{ op }} relied on ${{ name }} from ${{ at: period.from }} until ${{ at: period.to }}, but ${gap.text}`;
     }
 
-    for (const { at, fence } of serves.length > 0 ? listFences(record, name) : [])
-      if (!serves.some((serve) => serve.fence === fence))
+    for (const { at, fence } of holds.length > 0 ? listFences(record, name) : [])
+      if (!holds.some((hold) => hold.fence === fence))
         report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which the server did not issue to it`;
   }
 });
 
-function gapIn(
-  { from, to, weight }: Stretch,
-  serves: readonly Serve[],
+function findGap(
+  { from, to, weight }: WeightPeriod,
+  holds: readonly ServerHold[],
 ): { at: number; text: string } | undefined {
-  const enough = serves.filter((serve) => serve.weight >= weight);
-  let covered = from;
-  for (const serve of enough) if (serve.from <= covered) covered = Math.max(covered, serve.to);
-  if (covered >= to) return undefined;
-  const begin = enough.find((serve) => serve.from >= covered)?.from;
+  const sufficientHolds = holds.filter((hold) => hold.weight >= weight);
+  let coveredUntil = from;
+  for (const hold of sufficientHolds)
+    if (hold.from <= coveredUntil) coveredUntil = Math.max(coveredUntil, hold.to);
+  if (coveredUntil >= to) return undefined;
+  const nextStart = sufficientHolds.find((hold) => hold.from >= coveredUntil)?.from;
   const text =
-    covered > from
-      ? `the server removed the lease at ${timeWords(covered)}`
-      : begin === undefined
+    coveredUntil > from
+      ? `the server removed the lease at ${formatTime(coveredUntil)}`
+      : nextStart === undefined
         ? "the server had no such lease"
-        : `the lease did not start on the server until ${timeWords(begin)}`;
-  return { at: covered, text };
+        : `the lease did not start on the server until ${formatTime(nextStart)}`;
+  return { at: coveredUntil, text };
 }
 
 /** Whether the holder's clocks stopped before the lease expired, so it couldn't detect the expiration. */
-function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
+function isExpiryUndetectable({ at, until, clockLagMs }: Granted): boolean {
   return clockLagMs !== undefined && at - clockLagMs < until;
 }
 
@@ -52,49 +53,58 @@ function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
  * Checks what clients are told about their leases. A newly granted lease has time left on its holder's clocks. A
  * release that ended the lease doesn't report it as lost.
  */
-export const answers: Check = (history, _, report) => {
-  for (const { op, granted, lost, reliance } of history.operations.values())
-    if (granted && lost?.at === granted.at && reliance && reliance.to <= granted.at && !isEndHidden(granted))
+export const leaseReplies: Check = (history, _, report) => {
+  for (const { op, granted, lost, trustedPeriod } of history.operations.values())
+    if (
+      granted &&
+      lost?.at === granted.at &&
+      trustedPeriod &&
+      trustedPeriod.to <= granted.at &&
+      !isExpiryUndetectable(granted)
+    )
       report`${granted.at}: ${{ op }} got a lease at ${{ at: granted.at }} that had already ended`;
 
-  for (const { name, served } of history.names.values())
-    for (const { op, from, takenAt } of served.all) {
+  for (const { name, serverHolds } of history.names.values())
+    for (const { op, from, removedAt } of serverHolds.all) {
       const { releasing, released, names = [] } = history.operations.get(op) ?? {};
-      if (takenAt === undefined || !releasing || released?.outcome !== "lost" || names.length > 1) continue;
-      if (takenAt < releasing.at || takenAt > released.at) continue;
+      if (removedAt === undefined || !releasing || released?.outcome !== "lost" || names.length > 1) continue;
+      if (removedAt < releasing.at || removedAt > released.at) continue;
       if (history.faults.exclusion.overlap(from, released.at)) continue;
-      report`${released.at}: ${{ op }} was told that it lost its lease on ${{ name }}, but its own release ended it at ${{ at: takenAt }}`;
+      report`${released.at}: ${{ op }} was told that it lost its lease on ${{ name }}, but its own release ended it at ${{ at: removedAt }}`;
     }
 };
 
 /** The total weight that the server grants never exceeds the capacity. Expired leases do not count. */
-export const capacity: Check = perName(({ name, states }, _, report) => {
+export const capacity: Check = perLock(({ name, states }, _, report) => {
   for (const { at, holders, capacity } of states) {
     const live = holders.filter(({ until }) => until > at);
-    const weight = live.reduce((sum, holder) => sum + bounded(holder.weight), 0);
-    if (weight > bounded(capacity))
+    const weight = live.reduce((sum, holder) => sum + clampWeight(holder.weight), 0);
+    if (weight > clampWeight(capacity))
       report`${at}: the server holds ${{ name }} for ${{ ops: live.map(({ op }) => op) }}, with a total weight of ${weight}, which exceeds the capacity of ${capacity}`;
   }
 });
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
-const SHORTEST = 0.97;
+const MIN_DURATION_FACTOR = 0.97;
 
 /**
  * Without client or server faults, a lease lasts as long as requested, because the client confirms reservations and
  * renews on time.
  */
-export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) => {
+export const leaseDuration: Check = (history, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   for (const { op, client, invoked, granted, lost } of history.operations.values()) {
     const { lastsMs, ttlMs = 0, claimMs = ttlMs } = invoked;
     if (lastsMs === undefined || !granted || !lost) continue;
     // A lease lasting only a few round trips can expire before it's confirmed.
-    if (Math.min(ttlMs, claimMs) < promptMs || lost.at >= granted.at + lastsMs * SHORTEST - promptMs)
+    if (
+      Math.min(ttlMs, claimMs) < promptMs ||
+      lost.at >= granted.at + lastsMs * MIN_DURATION_FACTOR - promptMs
+    )
       continue;
-    if (history.faults.felt(client, granted.at, lost.at, aftermathMs)) continue;
+    if (history.faults.wasAffected(client, granted.at, lost.at, aftermathMs)) continue;
     // A client that misses messages on an open stream learns of its grant late.
-    if (history.faults.deaf(client).overlap(invoked.at, granted.at)) continue;
+    if (history.faults.missingMessages(client).overlap(invoked.at, granted.at)) continue;
     report`${lost.at}: ${{ op }} was granted its lease at ${{ at: granted.at }} and lost it at ${{ at: lost.at }}, though it should have lasted ${lastsMs} ms and there was no fault`;
   }
 };
@@ -103,46 +113,47 @@ export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) =
  * A holder detects a lost lease by the time the lease expires. A frozen client may detect the loss later, but must do
  * so before the lease is extended. Releasing a lost lease never reports success, unless the loss was undetectable.
  */
-export const loss: Check = (history, { toleranceMs }, report) => {
+export const lossDetection: Check = (history, { toleranceMs }, report) => {
   for (const record of history.operations.values()) {
-    const { op, client, granted, reliance, lost, released, releasing, revived } = record;
-    if (!granted || reliance?.end !== "until") continue;
-    const due = reliance.to + toleranceMs;
-    if (due > history.lastAt) continue;
-    const found = (at: number, what: string) =>
-      report`${at}: ${{ op }} had a lease that was only valid until ${{ at: reliance.to }}, but ${what}`;
+    const { op, client, granted, trustedPeriod, lost, released, releasing, lateExtension } = record;
+    if (!granted || trustedPeriod?.end !== "until") continue;
+    const deadline = trustedPeriod.to + toleranceMs;
+    if (deadline > history.lastAt) continue;
+    const reportViolation = (at: number, detail: string) =>
+      report`${at}: ${{ op }} had a lease that was only valid until ${{ at: trustedPeriod.to }}, but ${detail}`;
 
-    const isLate = releasing && releasing.at > due && !isLossHidden(history, record, releasing, due);
+    const isLate =
+      releasing && releasing.at > deadline && !isLossUndetectable(history, record, releasing, deadline);
     if (isLate && released?.outcome === "released")
-      found(released.at, "its release reported success after that");
+      reportViolation(released.at, "its release reported success after that");
     const wasFrozen =
-      history.faults.down(client).overlap(reliance.to, due) ||
-      history.faults.clockStopped(client).overlap(granted.at, due);
+      history.faults.down(client).overlap(trustedPeriod.to, deadline) ||
+      history.faults.clockStopped(client).overlap(granted.at, deadline);
     if (wasFrozen) {
-      if (revived && !(lost && lost.at <= revived.at))
-        found(revived.at, `its lease was extended at ${timeWords(revived.at)}`);
-    } else if (!(releasing && releasing.at <= due) && !(lost && lost.at <= due))
-      found(
-        due,
-        lost ? `it did not detect the loss until ${timeWords(lost.at)}` : "it never detected the loss",
+      if (lateExtension && !(lost && lost.at <= lateExtension.at))
+        reportViolation(lateExtension.at, `its lease was extended at ${formatTime(lateExtension.at)}`);
+    } else if (!(releasing && releasing.at <= deadline) && !(lost && lost.at <= deadline))
+      reportViolation(
+        deadline,
+        lost ? `it did not detect the loss until ${formatTime(lost.at)}` : "it never detected the loss",
       );
   }
 };
 
 /**
  * Whether the holder couldn't have detected the loss when it released the lease. That's the case if its clocks hadn't
- * passed `due` and the server still stored the lease. No other client can have replaced a lease that's still stored.
+ * passed `deadline` and the server still stored the lease. No other client can have replaced a lease that's still stored.
  */
-function isLossHidden(
+function isLossUndetectable(
   history: History,
   { op, names }: OperationRecord,
   { at, clockLagMs = 0 }: Releasing,
-  due: number,
+  deadline: number,
 ): boolean {
   const isStored = (name: string) =>
     history.names
       .get(name)
       ?.stateAt(at)
       ?.holders.some((holder) => holder.op === op);
-  return at - clockLagMs <= due && names.every(isStored);
+  return at - clockLagMs <= deadline && names.every(isStored);
 }

@@ -1,4 +1,4 @@
-import { type Check, type Measures, perName } from "../check.ts";
+import { type Check, perLock, type ResolvedCheckOptions } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
@@ -11,64 +11,71 @@ import type { OperationRecord } from "../operation-record.ts";
  * - If the history records all faults, it's `promptMs` after the operation failed. If a client or server fault
  *   interferes, the deadline moves to soon after that fault.
  */
-export const leftovers: Check = perName(({ history, name, states, served }, measures, report) => {
+export const leftovers: Check = perLock(({ history, name, states, serverHolds }, checkOptions, report) => {
   const { operations, faults, lastAt } = history;
-  const due = new Map<OperationRecord, Due | undefined>();
+  const deadlines = new Map<OperationRecord, RemovalDeadline | undefined>();
   const reported = new Set<string>();
   states.forEach(({ at, holders, queue }, i) => {
     const nextAt = states[i + 1]?.at ?? lastAt;
-    const checkEntry = (op: string, until: number, what: string) => {
+    const checkEntry = (op: string, until: number, action: string) => {
       const record = operations.get(op);
       if (!record || reported.has(op)) return;
-      if (!due.has(record)) due.set(record, findDue(history, record, measures));
-      const gone = due.get(record);
-      if (!gone || until <= gone.by || faults.exclusion.overlap(record.invoked.at, at)) return;
+      if (!deadlines.has(record)) deadlines.set(record, findRemovalDeadline(history, record, checkOptions));
+      const removal = deadlines.get(record);
+      if (!removal || until <= removal.deadline || faults.exclusion.overlap(record.invoked.at, at)) return;
       // The server may forget a released operation after `remembered` later grants. Count those grants from when the
       // server ended the lease, which may be long before the client got the response.
-      const endedAt = Math.min(gone.at, ...served.of(op).map(({ to }) => to));
-      const { remembered = Number.POSITIVE_INFINITY } = measures;
-      if (record.released && served.endedIn(endedAt, at) >= remembered) return;
-      if (record.ended?.turnedAway && !isOwnDoing(states, op, record.ended.at)) return;
+      const endedAt = Math.min(removal.at, ...serverHolds.of(op).map(({ to }) => to));
+      const { remembered = Number.POSITIVE_INFINITY } = checkOptions;
+      if (record.released && serverHolds.countEndedBetween(endedAt, at) >= remembered) return;
+      if (record.ended?.turnedAway && !wasCreatedByOwnRequest(states, op, record.ended.at)) return;
       reported.add(op);
-      report`${Math.max(at, gone.by)}: ${{ op }} ${gone.how} at ${{ at: gone.at }}, but still ${what} ${{ name }} until ${{ at: until }}`;
+      report`${Math.max(at, removal.deadline)}: ${{ op }} ${removal.how} at ${{ at: removal.at }}, but still ${action} ${{ name }} until ${{ at: until }}`;
     };
     for (const { op, until } of holders) checkEntry(op, Math.min(until, nextAt), "holds");
     for (const { op } of queue) {
-      const placeEnd = measures.placesEnd ? findPlaceEnd(operations.get(op)) : nextAt;
-      checkEntry(op, Math.min(nextAt, placeEnd), "waits for");
+      const entryExpiry = checkOptions.placesEnd ? findQueueEntryExpiry(operations.get(op)) : nextAt;
+      checkEntry(op, Math.min(nextAt, entryExpiry), "waits for");
     }
   });
 });
 
 /** The server's clock may be slower by this factor. */
-const LONGEST = 1.02;
+const SLOW_CLOCK_FACTOR = 1.02;
 
 /** Returns when a finished call's queue entry expires. The server may still store the entry after that. */
-function findPlaceEnd(record: OperationRecord | undefined): number {
+function findQueueEntryExpiry(record: OperationRecord | undefined): number {
   const waitMs = record?.invoked.waitMs;
   return record?.ended && waitMs !== undefined
-    ? record.ended.at + waitMs * LONGEST
+    ? record.ended.at + waitMs * SLOW_CLOCK_FACTOR
     : Number.POSITIVE_INFINITY;
 }
 
-interface Due {
+interface RemovalDeadline {
   readonly at: number;
   readonly how: string;
-  readonly by: number;
+  readonly deadline: number;
 }
 
-function findDue(history: History, record: OperationRecord, measures: Measures): Due | undefined {
+function findRemovalDeadline(
+  history: History,
+  record: OperationRecord,
+  checkOptions: ResolvedCheckOptions,
+): RemovalDeadline | undefined {
   const { ended, granted, released, handed } = record;
   const client = handed?.to ?? record.client;
   if (ended && !granted) {
     const how = `ended with the outcome ${ended.type}`;
-    return { at: ended.at, how, by: goneBy(history, client, ended.at, measures) };
+    return { at: ended.at, how, deadline: cleanupDeadline(history, client, ended.at, checkOptions) };
   }
   // A release has a deadline only if the history records all faults, because a fault could have dropped the request.
-  if (!released || measures.promptMs === undefined) return undefined;
+  if (!released || checkOptions.promptMs === undefined) return undefined;
   const how = `finished releasing (outcome: ${released.outcome})`;
-  const by = released.outcome === "released" ? released.at : goneBy(history, client, released.at, measures);
-  return { at: released.at, how, by };
+  const deadline =
+    released.outcome === "released"
+      ? released.at
+      : cleanupDeadline(history, client, released.at, checkOptions);
+  return { at: released.at, how, deadline };
 }
 
 /**
@@ -76,34 +83,34 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
  * it, because the client doesn't know about duplicates. A duplicate can run while the original request's rejection is
  * still on its way to the client.
  */
-function isOwnDoing(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
+function wasCreatedByOwnRequest(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
   const earlier = states.filter(({ at }) => at <= endedAt);
-  const lacksIt = ({ holders, queue, aside = [] }: ServerState) =>
-    [...holders, ...queue, ...aside].every((one) => one.op !== op);
-  const first = earlier[earlier.findLastIndex(lacksIt) + 1];
+  const lacksOperation = ({ holders, queue, aside = [] }: ServerState) =>
+    [...holders, ...queue, ...aside].every((entry) => entry.op !== op);
+  const first = earlier[earlier.findLastIndex(lacksOperation) + 1];
   return first !== undefined && !first.byDuplicate;
 }
 
-function goneBy(
+function cleanupDeadline(
   { quietAt, faults }: History,
   client: string,
   at: number,
-  { graceMs = Number.POSITIVE_INFINITY, promptMs, aftermathMs = 0 }: Measures,
+  { graceMs = Number.POSITIVE_INFINITY, promptMs, aftermathMs = 0 }: ResolvedCheckOptions,
 ): number {
   if (promptMs === undefined)
     return quietAt === undefined ? Number.POSITIVE_INFINITY : Math.max(quietAt, at) + graceMs;
   // Include faults from just before the call ended, because that's when it sent its last requests.
   const sentAt = at - promptMs;
-  const touching = faults.touching(client);
-  if (!touching.overlap(sentAt, at + promptMs)) {
+  const clientFaults = faults.affecting(client);
+  if (!clientFaults.overlap(sentAt, at + promptMs)) {
     // Cleanup may have to wait for an earlier request whose response was lost.
-    const lastFaultAt = touching.endOf(at);
+    const lastFaultAt = clientFaults.latestEndAt(at);
     return (Number.isNaN(lastFaultAt) ? at : Math.max(at, lastFaultAt + aftermathMs)) + promptMs;
   }
   // A fault may have disrupted cleanup, so allow extra time after the faults stop. The client may still be waiting for
   // a response that was lost. After many retries, it also backs off for a long time before the next one.
-  const calm = Math.max(faults.calmFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
-  return calm + Math.min(calm - at, aftermathMs) + aftermathMs + promptMs;
+  const faultFreeAt = Math.max(faults.faultFreeFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
+  return faultFreeAt + Math.min(faultFreeAt - at, aftermathMs) + aftermathMs + promptMs;
 }
 
 /** After all operations have ended and all TTLs have passed, the server stores nothing. */

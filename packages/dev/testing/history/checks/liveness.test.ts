@@ -1,10 +1,19 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, c1, end, fault, quiet, server, verdict } from "../test-support/event-builders.ts";
+import {
+  a1,
+  b1,
+  c1,
+  end,
+  fault,
+  findViolations,
+  quiet,
+  serverState,
+} from "../test-support/event-builders.ts";
 
 describe("the `liveness` history check", () => {
-  const open = [a1.asks(0), quiet(10)];
-  const check = (...events: HistoryEvent[]) => verdict("liveness", [...open, ...events, end(1000)]);
+  const open = [a1.invokes(0), quiet(10)];
+  const check = (...events: HistoryEvent[]) => findViolations("liveness", [...open, ...events, end(1000)]);
 
   it("reports a call that never completes after faults have stopped", () => {
     expect(check()).toEqual([
@@ -13,12 +22,12 @@ describe("the `liveness` history check", () => {
     for (const ends of [a1.granted(900, 950), a1.failed(900), a1.unknown(900)])
       expect(check(ends), ends.type).toEqual([]);
     expect(check(fault(500, "client", { client: "a", until: 5000 })), "dead").toEqual([]);
-    expect(verdict("liveness", [a1.asks(0), end(1000)]), "during faults").toEqual([]);
+    expect(findViolations("liveness", [a1.invokes(0), end(1000)]), "during faults").toEqual([]);
   });
 
   it("reports a call that takes longer than livenessMs after faults stop, unless the history is cut short", () => {
     const within = (livenessMs: number, ...events: HistoryEvent[]) =>
-      verdict("liveness", [...open, ...events], { livenessMs });
+      findViolations("liveness", [...open, ...events], { livenessMs });
     expect(within(190, a1.failed(200))).toEqual([]);
     expect(within(180, a1.failed(200))).toEqual([
       "op a1 (client a) was invoked at 0 and did not end until 200, though there were no faults after 10",
@@ -30,7 +39,10 @@ describe("the `liveness` history check", () => {
 
 describe("the `liveness` history check when every fault is recorded", () => {
   const check = (...events: HistoryEvent[]) =>
-    verdict("liveness", [a1.asks(0, { waitMs: 1000 }), ...events], { promptMs: 50, aftermathMs: 100 });
+    findViolations("liveness", [a1.invokes(0, { waitMs: 1000 }), ...events], {
+      promptMs: 50,
+      aftermathMs: 100,
+    });
   const frozen = (at: number, until: number) => fault(at, "client", { client: "a", until });
 
   it("reports a call that waits for longer than waitMs", () => {
@@ -57,30 +69,30 @@ describe("the `liveness` history check when every fault is recorded", () => {
 
 describe("the `stalls` history check after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
-    verdict("stalls", [a1.asks(0), b1.asks(0), ...events, end(1000)], { idleMs: 50 });
-  const waits = server(10, [], ["a1"]);
+    findViolations("stalls", [a1.invokes(0), b1.invokes(0), ...events, end(1000)], { idleMs: 50 });
+  const waits = serverState(10, [], ["a1"]);
 
   it("reports a lock that stays free longer than idleMs while a client waits", () => {
-    const held = server(10, [c1.holds(100, 1)], ["a1"]);
-    expect(check(quiet(5), held, server(150, [a1.holds(200, 2)]))).toEqual([]);
-    expect(check(quiet(5), held, server(160, [a1.holds(200, 2)]))).toEqual([
+    const held = serverState(10, [c1.holds(100, 1)], ["a1"]);
+    expect(check(quiet(5), held, serverState(150, [a1.holds(200, 2)]))).toEqual([]);
+    expect(check(quiet(5), held, serverState(160, [a1.holds(200, 2)]))).toEqual([
       '"x" was free from 100 until 160 while op a1 (client a) waited for it',
     ]);
     expect(check(quiet(5), held)).toHaveLength(1);
   });
 
   it("measures idle time from when the lock became free, even if more clients join the queue", () => {
-    const joins = server(50, [], ["a1", "b1"]);
-    expect(check(quiet(5), waits, joins, server(70, [a1.holds(90, 1)], ["b1"]), server(91, []))).toHaveLength(
-      1,
-    );
+    const joins = serverState(50, [], ["a1", "b1"]);
+    expect(
+      check(quiet(5), waits, joins, serverState(70, [a1.holds(90, 1)], ["b1"]), serverState(91, [])),
+    ).toHaveLength(1);
   });
 
   it("accepts an idle lock during faults, or if every waiter died, gave up, or already got the lock", () => {
     const dead = fault(6, "client", { client: "a", until: 2000 });
     expect(check(waits, quiet(970))).toEqual([]);
     expect(check(quiet(5), dead, waits)).toEqual([]);
-    expect(check(quiet(5), dead, server(10, [], ["a1", "b1"]))).toHaveLength(1);
+    expect(check(quiet(5), dead, serverState(10, [], ["a1", "b1"]))).toHaveLength(1);
     expect(check(quiet(5), a1.failed(6), waits)).toEqual([]);
     expect(check(quiet(5), a1.granted(6, 9), waits)).toEqual([]);
   });
@@ -88,12 +100,12 @@ describe("the `stalls` history check after the last fault", () => {
 
 describe("the `stalls` history check when every fault is recorded", () => {
   const calm = (...events: HistoryEvent[]) =>
-    verdict("stalls", [a1.asks(0), ...events, end(1000)], { promptMs: 10, aftermathMs: 100 });
-  const waits = server(200, [c1.holds(400, 1)], ["a1"]);
-  const late = server(510, [a1.holds(600, 2)]);
+    findViolations("stalls", [a1.invokes(0), ...events, end(1000)], { promptMs: 10, aftermathMs: 100 });
+  const waits = serverState(200, [c1.holds(400, 1)], ["a1"]);
+  const late = serverState(510, [a1.holds(600, 2)]);
 
   it("reports a first waiter that is slow to take a free lock, unless it had a fault or missed messages", () => {
-    expect(calm(waits, server(405, [a1.holds(600, 2)]))).toEqual([]);
+    expect(calm(waits, serverState(405, [a1.holds(600, 2)]))).toEqual([]);
     expect(calm(waits, late)).toEqual([
       '"x" was free from 400 until 510, and op a1, the first waiter, did not notice',
     ]);
@@ -104,8 +116,8 @@ describe("the `stalls` history check when every fault is recorded", () => {
   });
 
   it("doesn't count a lock delay as idle time", () => {
-    const closed = server(200, [], ["a1"], { closedUntil: 450 });
-    expect(calm(closed, server(455, [a1.holds(600, 2)]))).toEqual([]);
+    const closed = serverState(200, [], ["a1"], { closedUntil: 450 });
+    expect(calm(closed, serverState(455, [a1.holds(600, 2)]))).toEqual([]);
     expect(calm(closed, late)).toHaveLength(1);
   });
 });

@@ -1,46 +1,47 @@
-import { type Check, perName, timeWords } from "../check.ts";
+import { type Check, formatTime, perLock } from "../check.ts";
 import type { Fault, Operation } from "../events.ts";
-import { freeFrom } from "../server-holds.ts";
+import { availableAt } from "../server-holds.ts";
 
-export const liveness: Check = (history, measures, report) => {
-  endless(history, measures, report);
-  overdue(history, measures, report);
+export const liveness: Check = (history, checkOptions, report) => {
+  checkCallsEnd(history, checkOptions, report);
+  checkWaitTimeouts(history, checkOptions, report);
 };
 
 /** After the last fault, each call ends, unless its client is dead. */
-const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
+const checkCallsEnd: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
   const { quietAt, operations, faults, end, lastAt } = history;
   if (quietAt === undefined) return;
   for (const { op, client, invoked, granted, ended } of operations.values()) {
-    const begun = Math.max(quietAt, invoked.at);
-    const by = Math.min(begun + livenessMs, end?.at ?? Number.POSITIVE_INFINITY);
+    const startedAt = Math.max(quietAt, invoked.at);
+    const deadline = Math.min(startedAt + livenessMs, end?.at ?? Number.POSITIVE_INFINITY);
     const endedAt = granted?.at ?? ended?.at ?? Number.POSITIVE_INFINITY;
-    if (by > lastAt || endedAt <= by || faults.down(client).overlap(begun, by)) continue;
-    const still = Number.isFinite(endedAt) ? `did not end until ${timeWords(endedAt)}` : "never ended";
-    report`${by}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${still}, though there were no faults after ${{ at: quietAt }}`;
+    if (deadline > lastAt || endedAt <= deadline || faults.down(client).overlap(startedAt, deadline))
+      continue;
+    const endText = Number.isFinite(endedAt) ? `did not end until ${formatTime(endedAt)}` : "never ended";
+    report`${deadline}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${endText}, though there were no faults after ${{ at: quietAt }}`;
   }
 };
 
 /** The client's clock may be slower by this factor. */
-const LONGEST = 1.02;
+const SLOW_CLOCK_FACTOR = 1.02;
 
 /**
  * Checks that a wait for a single lock ends after `waitMs`, provided that its requests get responses. If the client is
  * frozen when the time runs out, the wait must end as soon as the client resumes. The client may start counting
  * `waitMs` at the first response, because a Worker can't know the time before then.
  */
-const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
+const checkWaitTimeouts: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   for (const record of operations.values()) {
     const { op, client, names, invoked, granted, ended } = record;
     const endedAt = (granted ?? ended)?.at;
     if (invoked.waitMs === undefined || endedAt === undefined || names.length > 1) continue;
-    const answeredBy = invoked.at + promptMs;
+    const responseDeadline = invoked.at + promptMs;
     const down = faults.down(client);
-    const due = answeredBy + invoked.waitMs * LONGEST;
-    if (endedAt <= due + promptMs || down.overlap(endedAt - promptMs, endedAt)) continue;
-    if (down.beginIn(invoked.at, answeredBy)) continue;
-    if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(leavesWaitsAlone)) continue;
+    const waitDeadline = responseDeadline + invoked.waitMs * SLOW_CLOCK_FACTOR;
+    if (endedAt <= waitDeadline + promptMs || down.overlap(endedAt - promptMs, endedAt)) continue;
+    if (down.startsBetween(invoked.at, responseDeadline)) continue;
+    if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(preservesWaitTimeout)) continue;
     report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} with a maximum wait of ${invoked.waitMs} ms, but did not end until ${{ at: endedAt }}`;
   }
 };
@@ -49,7 +50,7 @@ const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, r
  * Whether a wait should still end on time despite this fault. It should if requests still get responses, and if timers
  * fire on time once the client is running again.
  */
-function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
+function preservesWaitTimeout({ breaks, only, clockStopped }: Fault): boolean {
   return only === "notifications" || (breaks === "client" && !clockStopped);
 }
 
@@ -58,38 +59,38 @@ function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
  * free for at most `idleMs`. If the history records all faults, the lock may stay free for at most `promptMs`, unless a
  * fault affects that waiter.
  */
-export const stalls: Check = (history, measures, report) => {
-  idle(history, measures, report);
-  calm(history, measures, report);
+export const stalls: Check = (history, checkOptions, report) => {
+  checkIdleAfterFaults(history, checkOptions, report);
+  checkFaultFreeStalls(history, checkOptions, report);
 };
 
-const idle = perName(({ history, name, states }, { idleMs }, report) => {
+const checkIdleAfterFaults = perLock(({ history, name, states }, { idleMs }, report) => {
   const { quietAt, operations, faults, lastAt } = history;
   if (quietAt === undefined || idleMs === undefined) return;
   let freeSince: { first: Operation; at: number } | undefined;
   states.forEach((state, i) => {
     const nextAt = states[i + 1]?.at ?? lastAt;
     const first = state.queue[0] && operations.get(state.queue[0].op);
-    const free = first ? Math.max(freeFrom(state, first.weight), quietAt) : Number.POSITIVE_INFINITY;
-    if (!first || free >= nextAt) {
+    const freeAt = first ? Math.max(availableAt(state, first.weight), quietAt) : Number.POSITIVE_INFINITY;
+    if (!first || freeAt >= nextAt) {
       freeSince = undefined;
       return;
     }
-    if (freeSince?.first !== first.op) freeSince = { first: first.op, at: free };
+    if (freeSince?.first !== first.op) freeSince = { first: first.op, at: freeAt };
     const from = freeSince.at;
     // The lock may stay free if no waiter is polling. A waiter doesn't poll if it's dead, or if it already acquired the
     // lock and its queue entry came from a late duplicate request.
-    const alive = state.queue.some(({ op }) => {
+    const hasLiveWaiter = state.queue.some(({ op }) => {
       const record = operations.get(op);
       if (!record || record.ended || (record.granted && record.granted.at <= from)) return false;
       return !faults.down(record.client).overlap(from, nextAt);
     });
-    if (!alive || nextAt <= from + idleMs) return;
+    if (!hasLiveWaiter || nextAt <= from + idleMs) return;
     report`${from + idleMs}: ${{ name }} was free from ${{ at: from }} until ${{ at: nextAt }} while ${{ op: first.op }} waited for it`;
   });
 });
 
-const calm = perName(({ history, name, states }, { promptMs, aftermathMs }, report) => {
+const checkFaultFreeStalls = perLock(({ history, name, states }, { promptMs, aftermathMs }, report) => {
   if (promptMs === undefined || aftermathMs === undefined) return;
   const { operations, faults, lastAt } = history;
   let first: { readonly op: Operation; readonly since: number; free: number } | undefined;
@@ -101,15 +102,18 @@ const calm = perName(({ history, name, states }, { promptMs, aftermathMs }, repo
     }
     const { op, client, weight, ended, granted } = record;
     const nextAt = states[i + 1]?.at ?? lastAt;
-    const free = freeFrom(state, weight);
+    const free = availableAt(state, weight);
     if (first?.op !== op) first = { op, since: state.at, free };
     // If the lock was already free and nobody jumped the queue, keep the earlier time.
     else if (first.free > state.at || free > state.at) first.free = free;
-    const by = first.free + promptMs;
-    if (by >= nextAt || (ended && ended.at <= by) || (granted && granted.at <= by)) return;
-    if (faults.felt(client, first.since, by, aftermathMs) || faults.deaf(client).overlap(first.since, by))
+    const deadline = first.free + promptMs;
+    if (deadline >= nextAt || (ended && ended.at <= deadline) || (granted && granted.at <= deadline)) return;
+    if (
+      faults.wasAffected(client, first.since, deadline, aftermathMs) ||
+      faults.missingMessages(client).overlap(first.since, deadline)
+    )
       return;
-    report`${by}: ${{ name }} was free from ${{ at: first.free }} until ${{ at: nextAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
+    report`${deadline}: ${{ name }} was free from ${{ at: first.free }} until ${{ at: nextAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
     first = { op, since: nextAt, free: Number.POSITIVE_INFINITY };
   });
 });

@@ -1,21 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, fault, server, verdict } from "../test-support/event-builders.ts";
+import { a1, b1, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `whole-lease` history check", () => {
   const check = (...events: HistoryEvent[]) =>
-    verdict("whole-lease", [a1.asks(0, { ttlMs: 1000 }), ...events], { travelMs: 50 });
-  const reserved = server(100, [a1.holds(300, 1)]);
-  const whole = server(100, [a1.holds(1100, 1)]);
+    findViolations("whole-lease", [a1.invokes(0, { ttlMs: 1000 }), ...events], { travelMs: 50 });
+  const reserved = serverState(100, [a1.holds(300, 1)]);
+  const whole = serverState(100, [a1.holds(1100, 1)]);
 
   it("reports a lease granted for less than the requested TTL, even if it's extended later", () => {
-    expect(check(reserved, a1.granted(110, 290, 1), server(150, [a1.holds(1150, 1)]))).toEqual([
+    expect(check(reserved, a1.granted(110, 290, 1), serverState(150, [a1.holds(1150, 1)]))).toEqual([
       'op a1 (client a) requested a TTL of 1000 ms on "x" and got its lease at 110, but the server held it only until 300',
     ]);
   });
 
   it("accepts a reservation that was extended to the full TTL before the call returned", () => {
-    expect(check(reserved, server(120, [a1.holds(1120, 1)]), a1.granted(130, 1100, 1))).toEqual([]);
+    expect(check(reserved, serverState(120, [a1.holds(1120, 1)]), a1.granted(130, 1100, 1))).toEqual([]);
   });
 
   it("reports a call that returns a partly elapsed lease after a lost reply", () => {
@@ -34,8 +34,8 @@ describe("the `whole-lease` history check", () => {
 });
 
 describe("the `views` history check", () => {
-  const granted = [a1.asks(0), server(10, [a1.holds(500, 1)]), a1.granted(20, 490, 1)];
-  const check = (...events: HistoryEvent[]) => verdict("views", [...granted, ...events]);
+  const granted = [a1.invokes(0), serverState(10, [a1.holds(500, 1)]), a1.granted(20, 490, 1)];
+  const check = (...events: HistoryEvent[]) => findViolations("views", [...granted, ...events]);
 
   it("accepts a client's view of a lease that matches the server's state", () => {
     expect(check(a1.observed(30, 490))).toEqual([]);
@@ -49,27 +49,27 @@ describe("the `views` history check", () => {
   });
 
   it("reports an adopted lease that still appears valid after the original holder released it", () => {
-    expect(check(a1.handed(25, "b"), server(28, []), a1.observed(30, 490))).toHaveLength(1);
+    expect(check(a1.handed(25, "b"), serverState(28, []), a1.observed(30, 490))).toHaveLength(1);
   });
 });
 
 describe("the `lock-delay` history check", () => {
   const held = [
-    a1.asks(0, { lockDelayMs: 600 }),
-    b1.asks(0),
-    server(10, [a1.holds(100, 1)]),
+    a1.invokes(0, { lockDelayMs: 600 }),
+    b1.invokes(0),
+    serverState(10, [a1.holds(100, 1)]),
     a1.granted(20, 90, 1),
   ];
-  const check = (...events: HistoryEvent[]) => verdict("lock-delay", [...held, ...events]);
+  const check = (...events: HistoryEvent[]) => findViolations("lock-delay", [...held, ...events]);
 
   it("reports a lock granted within lockDelayMs after the previous lease expired", () => {
-    expect(check(server(700, [b1.holds(900, 2)]))).toEqual([]);
-    expect(check(server(200, [b1.holds(900, 2)]))).toEqual([
+    expect(check(serverState(700, [b1.holds(900, 2)]))).toEqual([]);
+    expect(check(serverState(200, [b1.holds(900, 2)]))).toEqual([
       'op b1 (client b) was granted "x" at 200, though the lease held by op a1 (client a) had expired at 100 and its lock delay of 600 ms had not passed',
     ]);
   });
 
   it("doesn't require a lock delay after a release", () => {
-    expect(check(a1.releasing(150), server(200, [b1.holds(900, 2)]))).toEqual([]);
+    expect(check(a1.releasing(150), serverState(200, [b1.holds(900, 2)]))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
-import { type Check, perName } from "../check.ts";
-import type { NameHistory } from "../history.ts";
-import { bounded, type OperationRecord } from "../operation-record.ts";
+import { type Check, perLock } from "../check.ts";
+import type { LockHistory } from "../history.ts";
+import { clampWeight, type OperationRecord } from "../operation-record.ts";
 
 // These checks compare the server states with the options that the caller passed, regardless of what the returned lease
 // reports.
@@ -10,71 +10,74 @@ import { bounded, type OperationRecord } from "../operation-record.ts";
  * looks only at the server state when the call returns. A later extension doesn't count, because the client might never
  * send it.
  */
-export const wholeLease: Check = perName((named, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
+export const fullTtl: Check = perLock((lock, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
   if (travelMs === undefined) return;
-  const { history, name, served } = named;
-  for (const record of named.granted) {
+  const { history, name, serverHolds } = lock;
+  for (const record of lock.granted) {
     const { op, invoked, granted } = record;
-    const holder = granted && holderAt(named, record, granted.at);
+    const holder = granted && holderAt(lock, record, granted.at);
     if (!granted || !holder || invoked.ttlMs === undefined) continue;
-    const begun = served.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
+    const holdStart =
+      serverHolds.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
     // If a fault may have delayed the lease on its way to the caller, count the TTL from when the server granted it. In
     // a call for multiple locks, any fault can cause such a delay: one lock is already held while the request for
     // another is retried.
     const isLate =
       record.names.length > 1
-        ? history.faults.felt(record.client, begun, granted.at, aftermathMs)
-        : history.faults.late(record.client).overlap(begun, granted.at);
-    const countsFrom = isLate ? begun : Math.max(begun, granted.at - travelMs);
-    if (holder.until >= countsFrom + invoked.ttlMs - toleranceMs) continue;
+        ? history.faults.wasAffected(record.client, holdStart, granted.at, aftermathMs)
+        : history.faults.delayedResponses(record.client).overlap(holdStart, granted.at);
+    const ttlStart = isLate ? holdStart : Math.max(holdStart, granted.at - travelMs);
+    if (holder.until >= ttlStart + invoked.ttlMs - toleranceMs) continue;
     report`${granted.at}: ${{ op }} requested a TTL of ${invoked.ttlMs} ms on ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
   }
 });
 
 /** Checks that no view of a lease reports more weight or a later expiration than the server has at that moment. */
-export const views: Check = perName((named, _, report) => {
-  const { history, name, states } = named;
+export const leaseViews: Check = perLock((lock, _, report) => {
+  const { history, name, states } = lock;
   if (states.length === 0) return;
-  for (const record of named.granted)
+  for (const record of lock.granted)
     for (const { op, at, weight, until } of record.observed) {
       if (history.faults.exclusion.overlap(record.invoked.at, at)) continue;
-      const holder = holderAt(named, record, at);
-      if (holder && bounded(holder.weight) >= bounded(weight) && holder.until >= until) continue;
-      const held = holder
+      const holder = holderAt(lock, record, at);
+      if (holder && clampWeight(holder.weight) >= clampWeight(weight) && holder.until >= until) continue;
+      const heldText = holder
         ? `a weight of ${holder.weight} for ${Math.round(holder.until - at)} ms`
         : "nothing";
-      report`${at}: a view of the lease held by ${{ op }} showed a weight of ${weight} on ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${held}`;
+      report`${at}: a view of the lease held by ${{ op }} showed a weight of ${weight} on ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${heldText}`;
       break;
     }
 });
 
 /** After a lease with a lock-delay expires, nobody acquires the lock until the delay passes. */
-export const lockDelay: Check = perName(({ history, name, granted, served }, { toleranceMs }, report) => {
-  const { faults } = history;
-  for (const { op, client, invoked, granted: told, lost, releasing } of granted) {
-    const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
-    const last = served.of(op).at(-1);
-    if (lockDelayMs === 0 || !told || !last || last.takenAt !== undefined) continue;
-    // Skip a lease that the server granted to a late duplicate request, without the caller's knowledge.
-    if (last.from > told.at && !last.continues) continue;
-    const next = served.all.find(({ from, continues }) => from >= last.to && !continues);
-    if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
-    // A release ends the lock-delay even if the lease has already expired. A client also sends a release automatically
-    // when it stops renewing or is closed, so skip those cases too.
-    const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
-    if (byItself || (releasing && releasing.at <= next.from)) continue;
-    if (faults.exclusion.overlap(invoked.at, next.from)) continue;
-    report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease held by ${{ op }} had expired at ${{ at: last.to }} and its lock delay of ${lockDelayMs} ms had not passed`;
-  }
-});
+export const lockDelay: Check = perLock(
+  ({ history, name, granted, serverHolds }, { toleranceMs }, report) => {
+    const { faults } = history;
+    for (const { op, client, invoked, granted: grantEvent, lost, releasing } of granted) {
+      const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
+      const last = serverHolds.of(op).at(-1);
+      if (lockDelayMs === 0 || !grantEvent || !last || last.removedAt !== undefined) continue;
+      // Skip a lease that the server granted to a late duplicate request, without the caller's knowledge.
+      if (last.from > grantEvent.at && !last.previousHold) continue;
+      const next = serverHolds.all.find(({ from, previousHold }) => from >= last.to && !previousHold);
+      if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
+      // A release ends the lock-delay even if the lease has already expired. A client also sends a release automatically
+      // when it stops renewing or is closed, so skip those cases too.
+      const wasAutoReleased = lost && (lastsMs > ttlMs || faults.affecting(client).overlap(lost.at, lost.at));
+      if (wasAutoReleased || (releasing && releasing.at <= next.from)) continue;
+      if (faults.exclusion.overlap(invoked.at, next.from)) continue;
+      report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease held by ${{ op }} had expired at ${{ at: last.to }} and its lock delay of ${lockDelayMs} ms had not passed`;
+    }
+  },
+);
 
 /**
  * Returns the operation's lease on the server at time `at`. Returns `undefined` if there's none, or if the server may
  * have lost data or had a clock jump since the call started.
  */
-function holderAt(named: NameHistory, { op, invoked }: OperationRecord, at: number) {
-  if (named.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
-  const own = named.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
+function holderAt(lock: LockHistory, { op, invoked }: OperationRecord, at: number) {
+  if (lock.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
+  const ownHolders = lock.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
   // Pick the lease that expires last, because an abandoned attempt's lease may still be stored.
-  return own?.sort((a, b) => b.until - a.until)[0];
+  return ownHolders?.sort((a, b) => b.until - a.until)[0];
 }

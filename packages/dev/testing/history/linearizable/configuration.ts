@@ -1,28 +1,28 @@
 import type { HistoryEvent } from "../events.ts";
-import { exemptFrom, type NameHistory } from "../history.ts";
+import { exemptFrom, type LockHistory } from "../history.ts";
 import { countWhile, Intervals } from "../intervals.ts";
-import { bounded, type OperationRecord } from "../operation-record.ts";
+import { clampWeight, type OperationRecord } from "../operation-record.ts";
 import type { Budget } from "./budget.ts";
 
 /** An immutable candidate state: who holds the lock and what's still undecided. */
 export interface Configuration {
   readonly used: number;
-  readonly held: readonly Item[];
+  readonly held: readonly SearchItem[];
   /** Acquire calls that have started but haven't taken effect yet. */
-  readonly open: readonly Item[];
+  readonly open: readonly SearchItem[];
   /** Rejected calls that have no known cause yet: so far, the lock has always had room for their weight. */
-  readonly unexplained: readonly Item[];
+  readonly unexplained: readonly SearchItem[];
 }
 
-export const EMPTY: Configuration = { used: 0, held: [], open: [], unexplained: [] };
+export const EMPTY_CONFIGURATION: Configuration = { used: 0, held: [], open: [], unexplained: [] };
 
-export interface Limits {
+export interface SearchLimits {
   readonly capacity: number;
   readonly budget: Budget;
 }
 
 export function encodeKey({ held, open, unexplained }: Configuration): string {
-  const ids = (items: readonly Item[]) =>
+  const ids = (items: readonly SearchItem[]) =>
     items
       .map(({ id }) => id)
       .sort((a, b) => a - b)
@@ -30,14 +30,14 @@ export function encodeKey({ held, open, unexplained }: Configuration): string {
   return `${ids(held)};${ids(open)};${ids(unexplained)}`;
 }
 
-export function called(before: Configuration, item: Item, capacity: number): Configuration {
+export function afterCall(before: Configuration, item: SearchItem, capacity: number): Configuration {
   if (item.kind !== "refusal") return { ...before, open: [...before.open, item] };
   if (before.used + item.weight > capacity) return before;
   return { ...before, unexplained: [...before.unexplained, item] };
 }
 
-export function released(before: Configuration, item: Item): Configuration {
-  return { ...before, used: before.used - item.weight, held: before.held.filter((one) => one !== item) };
+export function afterRelease(before: Configuration, item: SearchItem): Configuration {
+  return { ...before, used: before.used - item.weight, held: before.held.filter((other) => other !== item) };
 }
 
 /**
@@ -47,45 +47,53 @@ export function released(before: Configuration, item: Item): Configuration {
  */
 export function afterAcquiring(
   before: Configuration,
-  item: Item,
-  { capacity, budget }: Limits,
-  place: number,
+  item: SearchItem,
+  { capacity, budget }: SearchLimits,
+  position: number,
 ): Configuration[] {
-  const lacking = before.used + item.weight - capacity;
-  const leavers = lacking > 0 ? before.held.filter(({ free }) => free <= place) : [];
-  return waysToFree(leavers, lacking, budget).map((leaving) => {
-    const used = before.used + item.weight - leaving.reduce((sum, { weight }) => sum + weight, 0);
+  const shortfall = before.used + item.weight - capacity;
+  const releasable = shortfall > 0 ? before.held.filter(({ free }) => free <= position) : [];
+  return minimalReleaseSets(releasable, shortfall, budget).map((releasing) => {
+    const used = before.used + item.weight - releasing.reduce((sum, { weight }) => sum + weight, 0);
     return {
       used,
-      held: [...before.held.filter((one) => !leaving.includes(one)), item],
-      open: before.open.filter((one) => one !== item),
+      held: [...before.held.filter((other) => !releasing.includes(other)), item],
+      open: before.open.filter((other) => other !== item),
       unexplained: before.unexplained.filter(({ weight }) => used + weight <= capacity),
     };
   });
 }
 
 /** The minimal sets of holders whose release frees enough capacity. */
-function waysToFree(leavers: readonly Item[], lacking: number, budget: Budget): readonly (readonly Item[])[] {
-  if (lacking <= 0) return [[]];
+function minimalReleaseSets(
+  releasable: readonly SearchItem[],
+  shortfall: number,
+  budget: Budget,
+): readonly (readonly SearchItem[])[] {
+  if (shortfall <= 0) return [[]];
   if (!budget.spend()) return [];
-  const [first, ...others] = leavers;
+  const [first, ...others] = releasable;
   if (!first) return [];
   // If all weights are equal, release those that must end first.
   if (others.every(({ weight }) => weight === first.weight)) {
-    const count = Math.ceil(lacking / first.weight);
-    return count > leavers.length ? [] : [[...leavers].sort((a, b) => a.gone - b.gone).slice(0, count)];
+    const count = Math.ceil(shortfall / first.weight);
+    return count > releasable.length ? [] : [[...releasable].sort((a, b) => a.gone - b.gone).slice(0, count)];
   }
-  const withFirst = waysToFree(others, lacking - first.weight, budget).map((rest) => [first, ...rest]);
-  const freed = (set: readonly Item[]) => set.reduce((sum, { weight }) => sum + weight, 0);
-  const isLeast = (set: readonly Item[]) => set.every(({ weight }) => freed(set) - weight < lacking);
-  return [...waysToFree(others, lacking, budget), ...withFirst.filter(isLeast)];
+  const withFirst = minimalReleaseSets(others, shortfall - first.weight, budget).map((rest) => [
+    first,
+    ...rest,
+  ]);
+  const totalWeight = (set: readonly SearchItem[]) => set.reduce((sum, { weight }) => sum + weight, 0);
+  const isMinimal = (set: readonly SearchItem[]) =>
+    set.every(({ weight }) => totalWeight(set) - weight < shortfall);
+  return [...minimalReleaseSets(others, shortfall, budget), ...withFirst.filter(isMinimal)];
 }
 
 /**
  * An operation's effect on a lock, and when it may happen. Times are positions in the history: an event's position is
  * its index, and positions between events are fractions.
  */
-export interface Item {
+export interface SearchItem {
   readonly id: number;
   readonly record: OperationRecord;
   /**
@@ -108,28 +116,28 @@ export interface Item {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** @param lingerMs how long a call may leave data on the server after it ended. */
-export function listItems(name: NameHistory, model: LockModel, lingerMs: number): Item[] {
-  const { history } = name;
-  const waiting = waitingTimes(name, lingerMs);
-  const items: Item[] = [];
-  const add = (item: Omit<Item, "id">) => items.push({ id: items.length, ...item });
+export function listItems(lock: LockHistory, model: LockModel, lingerMs: number): SearchItem[] {
+  const { history } = lock;
+  const waiting = waitingTimes(lock, lingerMs);
+  const items: SearchItem[] = [];
+  const add = (item: Omit<SearchItem, "id">) => items.push({ id: items.length, ...item });
 
-  for (const record of name.asked) {
-    const { reliance, granted, conversions, ended, released, waits, invoked } = record;
+  for (const record of lock.asked) {
+    const { trustedPeriod, granted, conversions, ended, released, waits, invoked } = record;
     const call = invoked.index;
     const weight = findWeight(model, record);
     const ghost = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
-    if (granted && reliance) {
+    if (granted && trustedPeriod) {
       // Model each conversion as a ghost, because its client can't tell when the converted lease is released.
       for (const conversion of conversions) {
         const { index } = conversion.asked;
         add({ ...ghost, weight: findWeight(model, conversion), call: index, free: index });
       }
-      const to = Math.min(reliance.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(name, record));
+      const to = Math.min(trustedPeriod.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(lock, record));
       const gone = released?.outcome === "released" ? released.index : NEVER;
-      const free = Math.min(rightBefore(history.events, to), gone);
+      const free = Math.min(positionBefore(history.events, to), gone);
       // If there was never a time when the holder could rely on the lease, we know nothing about the lease.
-      add(to <= reliance.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
+      add(to <= trustedPeriod.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
     } else if (ended?.type !== "failed") add(ghost);
     // Ignore a rejected call for multiple locks, because we can't tell which lock caused the rejection.
     else if (!waits && record.names.length === 1) {
@@ -144,18 +152,18 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
   return items;
 }
 
-function waitingTimes({ history, asked }: NameHistory, lingerMs: number): Intervals {
+function waitingTimes({ history, asked }: LockHistory, lingerMs: number): Intervals {
   const waiters = asked.filter(({ waits }) => waits);
   return new Intervals(
     waiters.map(({ invoked, granted, ended }) => ({
       at: invoked.index,
-      until: granted?.index ?? (ended ? rightBefore(history.events, ended.at + lingerMs) : NEVER),
+      until: granted?.index ?? (ended ? positionBefore(history.events, ended.at + lingerMs) : NEVER),
     })),
   );
 }
 
 /** The position before all events at that time. */
-function rightBefore(events: readonly HistoryEvent[], at: number): number {
+function positionBefore(events: readonly HistoryEvent[], at: number): number {
   return countWhile(events.length, (i) => (events[i] as HistoryEvent).at < at) - 0.5;
 }
 
@@ -176,10 +184,10 @@ export function semaphoreModel(permits: number): LockModel {
 }
 
 export function findCapacity(model: LockModel, records: readonly OperationRecord[]): number {
-  if (model.capacity !== undefined) return bounded(model.capacity);
-  return records.reduce((most, { capacity }) => Math.max(most, capacity), 0);
+  if (model.capacity !== undefined) return clampWeight(model.capacity);
+  return records.reduce((max, { capacity }) => Math.max(max, capacity), 0);
 }
 
 function findWeight(model: LockModel, { weight }: Pick<OperationRecord, "weight">): number {
-  return model.weight === undefined ? weight : bounded(model.weight);
+  return model.weight === undefined ? weight : clampWeight(model.weight);
 }

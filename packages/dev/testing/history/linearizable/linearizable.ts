@@ -1,9 +1,9 @@
-import { DEFAULT_TOLERANCE_MS, nameWords, opsWords, timeWords } from "../check.ts";
+import { DEFAULT_TOLERANCE_MS, formatName, formatOps, formatTime } from "../check.ts";
 import type { HistoryEvent, Operation } from "../events.ts";
 import { type History, readHistory } from "../history.ts";
 import { Budget } from "./budget.ts";
 import { findCapacity, type LockModel, listItems } from "./configuration.ts";
-import { type Stuck, search } from "./search.ts";
+import { type SearchFailure, search } from "./search.ts";
 
 /** Options for {@link linearizable}. */
 export interface LinearizableOptions {
@@ -50,29 +50,34 @@ export function linearizable(
   const history = readHistory(events, DEFAULT_TOLERANCE_MS);
   const budget = new Budget(maxSteps);
   let undecided = false;
-  let first: { name: string; stuck: Stuck } | undefined;
-  for (const name of history.names.values()) {
-    const items = listItems(name, model, lingerMs);
-    const found = search(items, { capacity: findCapacity(model, name.asked), budget });
-    if (found === "undecided") undecided = true;
-    else if (found !== "linearizable" && (!first || found.item.due < first.stuck.item.due))
-      first = { name: name.name, stuck: found };
+  let firstFailure: { name: string; stuck: SearchFailure } | undefined;
+  for (const lock of history.names.values()) {
+    const items = listItems(lock, model, lingerMs);
+    const result = search(items, { capacity: findCapacity(model, lock.asked), budget });
+    if (result === "undecided") undecided = true;
+    else if (result !== "linearizable" && (!firstFailure || result.item.due < firstFailure.stuck.item.due))
+      firstFailure = { name: lock.name, stuck: result };
   }
   const steps = budget.spent;
-  if (first) return { verdict: "not linearizable", steps, ...witness(history, first.name, first.stuck) };
+  if (firstFailure)
+    return {
+      verdict: "not linearizable",
+      steps,
+      ...describeFailure(history, firstFailure.name, firstFailure.stuck),
+    };
   return { verdict: undecided ? "undecided" : "linearizable", steps };
 }
 
-function witness(history: History, name: string, { item, inTheWay }: Stuck) {
+function describeFailure(history: History, name: string, { item, blockers }: SearchFailure) {
   const { record, kind } = item;
   const at = history.events[item.due]?.at ?? history.lastAt;
-  const others = inTheWay.map(({ record: { op } }) => op);
-  const between = `at any moment from ${timeWords(record.invoked.at)} until ${timeWords(at)}`;
-  const who = opsWords(history, [record.op]);
+  const others = blockers.map(({ record: { op } }) => op);
+  const periodText = `at any moment from ${formatTime(record.invoked.at)} until ${formatTime(at)}`;
+  const opLabel = formatOps(history, [record.op]);
   const text =
     kind === "refusal"
-      ? `${who} was denied ${nameWords(name)}, though it was available ${between} and no client was waiting`
-      : `${who} cannot have been granted ${nameWords(name)} ${between}` +
-        (others.length > 0 ? `: ${opsWords(history, others)} held it` : "");
+      ? `${opLabel} was denied ${formatName(name)}, though it was available ${periodText} and no client was waiting`
+      : `${opLabel} cannot have been granted ${formatName(name)} ${periodText}` +
+        (others.length > 0 ? `: ${formatOps(history, others)} held it` : "");
   return { name, at, ops: [record.op, ...others], text };
 }

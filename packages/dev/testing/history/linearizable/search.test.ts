@@ -2,14 +2,14 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
 import { Budget } from "./budget.ts";
-import type { Item } from "./configuration.ts";
+import type { SearchItem } from "./configuration.ts";
 import { search } from "./search.ts";
 
 const record = { op: "?" } as OperationRecord;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** Generates items with distinct positions, like real events. */
-function items(most: number, weights: number): fc.Arbitrary<Item[]> {
+function items(most: number, weights: number): fc.Arbitrary<SearchItem[]> {
   const shape = fc.record({
     kind: fc.constantFrom("lease", "lease", "lease", "ghost", "refusal", "refusal"),
     weight: fc.integer({ min: 1, max: weights }),
@@ -27,7 +27,7 @@ function items(most: number, weights: number): fc.Arbitrary<Item[]> {
   );
 }
 
-const verdictOf = (some: readonly Item[], capacity: number) => {
+const verdictOf = (some: readonly SearchItem[], capacity: number) => {
   const found = search(some, { capacity, budget: new Budget(1_000_000) });
   return typeof found === "string" ? found : "not linearizable";
 };
@@ -87,12 +87,12 @@ interface Point {
 }
 
 /** Whether any ordering of the effects explains the items. Uses brute force, so keep the input small. */
-function explainable(items: readonly Item[], capacity: number): boolean {
+function explainable(items: readonly SearchItem[], capacity: number): boolean {
   const points = items.flatMap((item) => pointsOf(item, capacity));
   return tryAll(points, new Set(), Number.NEGATIVE_INFINITY, 0);
 }
 
-function pointsOf({ kind, weight, call, due, free, gone }: Item, capacity: number): Point[] {
+function pointsOf({ kind, weight, call, due, free, gone }: SearchItem, capacity: number): Point[] {
   const fits = (used: number) => used + weight <= capacity;
   if (kind === "refusal")
     return [{ from: call, to: due, optional: false, fits: (used) => !fits(used), change: 0 }];

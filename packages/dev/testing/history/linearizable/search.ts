@@ -1,12 +1,12 @@
 import {
   afterAcquiring,
+  afterCall,
+  afterRelease,
   type Configuration,
-  called,
-  EMPTY,
+  EMPTY_CONFIGURATION,
   encodeKey,
-  type Item,
-  type Limits,
-  released,
+  type SearchItem,
+  type SearchLimits,
 } from "./configuration.ts";
 
 /**
@@ -16,16 +16,16 @@ import {
 interface Step {
   readonly place: number;
   readonly what: "call" | "due" | "gone";
-  readonly item: Item;
+  readonly item: SearchItem;
 }
 
-export type Found = "linearizable" | "undecided" | Stuck;
+export type SearchResult = "linearizable" | "undecided" | SearchFailure;
 
-export interface Stuck {
+export interface SearchFailure {
   /** The item that cannot take effect. */
-  readonly item: Item;
+  readonly item: SearchItem;
   /** The holders at that time that cannot have released yet. */
-  readonly inTheWay: readonly Item[];
+  readonly blockers: readonly SearchItem[];
 }
 
 /**
@@ -37,11 +37,11 @@ export interface Stuck {
  * Steps follow history order. If no configuration survives a step, that step is the first one that makes the history
  * non-linearizable.
  */
-export function search(items: readonly Item[], limits: Limits): Found {
+export function search(items: readonly SearchItem[], limits: SearchLimits): SearchResult {
   const steps = listSteps(items);
   const seen = new Set<string>();
-  const stack = [{ next: 0, configuration: EMPTY }];
-  let furthest = { next: -1, configuration: EMPTY };
+  const stack = [{ next: 0, configuration: EMPTY_CONFIGURATION }];
+  let furthest = { next: -1, configuration: EMPTY_CONFIGURATION };
   let branched = false;
 
   for (let top = stack.pop(); top; top = stack.pop()) {
@@ -50,23 +50,23 @@ export function search(items: readonly Item[], limits: Limits): Found {
     if (!step) return "linearizable";
     if (!limits.budget.spend()) return "undecided";
     if (next > furthest.next) furthest = top;
-    const followers = follow(configuration, step, limits);
-    branched ||= followers.length > 1;
-    for (const follower of followers.reverse()) {
+    const successors = applyStep(configuration, step, limits);
+    branched ||= successors.length > 1;
+    for (const successor of successors.reverse()) {
       if (branched) {
-        const key = `${next} ${encodeKey(follower)}`;
+        const key = `${next} ${encodeKey(successor)}`;
         if (seen.has(key)) continue;
         seen.add(key);
       }
-      stack.push({ next: next + 1, configuration: follower });
+      stack.push({ next: next + 1, configuration: successor });
     }
   }
   if (!limits.budget.spend()) return "undecided";
   const { item, place } = steps[furthest.next] as Step;
-  return { item, inTheWay: furthest.configuration.held.filter(({ free }) => free > place) };
+  return { item, blockers: furthest.configuration.held.filter(({ free }) => free > place) };
 }
 
-function listSteps(items: readonly Item[]): Step[] {
+function listSteps(items: readonly SearchItem[]): Step[] {
   const steps: Step[] = [];
   for (const item of items) {
     steps.push({ place: item.call, what: "call", item });
@@ -76,14 +76,18 @@ function listSteps(items: readonly Item[]): Step[] {
   return steps.sort((a, b) => a.place - b.place);
 }
 
-function follow(before: Configuration, { place, what, item }: Step, limits: Limits): Configuration[] {
-  if (what === "call") return [called(before, item, limits.capacity)];
-  const ways = before.unexplained.length > 0 ? explained(before, limits, place) : [before];
-  if (item.kind === "refusal") return ways.filter(({ unexplained }) => !unexplained.includes(item));
-  return ways.flatMap((way) => {
-    const holds = way.held.includes(item);
-    if (what === "gone") return holds ? [released(way, item)] : [way];
-    return holds ? [way] : afterAcquiring(way, item, limits, place);
+function applyStep(
+  before: Configuration,
+  { place, what, item }: Step,
+  limits: SearchLimits,
+): Configuration[] {
+  if (what === "call") return [afterCall(before, item, limits.capacity)];
+  const candidates = before.unexplained.length > 0 ? explainRejections(before, limits, place) : [before];
+  if (item.kind === "refusal") return candidates.filter(({ unexplained }) => !unexplained.includes(item));
+  return candidates.flatMap((candidate) => {
+    const isHolder = candidate.held.includes(item);
+    if (what === "gone") return isHolder ? [afterRelease(candidate, item)] : [candidate];
+    return isHolder ? [candidate] : afterAcquiring(candidate, item, limits, place);
   });
 }
 
@@ -92,20 +96,20 @@ function follow(before: Configuration, { place, what, item }: Step, limits: Limi
  * configuration that has fewer unexplained rejections. Call this before processing a release or the end of a rejected
  * call.
  */
-function explained(start: Configuration, limits: Limits, place: number): Configuration[] {
-  const found = [start];
+function explainRejections(start: Configuration, limits: SearchLimits, position: number): Configuration[] {
+  const results = [start];
   const seen = new Set([encodeKey(start)]);
-  const unseen = [start];
-  for (let before = unseen.pop(); before; before = unseen.pop()) {
+  const toVisit = [start];
+  for (let before = toVisit.pop(); before; before = toVisit.pop()) {
     if (before.unexplained.length === 0) continue;
     for (const item of before.open)
-      for (const after of afterAcquiring(before, item, limits, place)) {
+      for (const after of afterAcquiring(before, item, limits, position)) {
         const key = encodeKey(after);
         if (seen.has(key) || !limits.budget.spend()) continue;
         seen.add(key);
-        unseen.push(after);
-        if (after.unexplained.length < start.unexplained.length) found.push(after);
+        toVisit.push(after);
+        if (after.unexplained.length < start.unexplained.length) results.push(after);
       }
   }
-  return found;
+  return results;
 }

@@ -13,24 +13,24 @@ import type {
 
 // The default lock name is "x".
 
-type Of<Type> = HistoryEvent & { readonly type: Type };
+type EventOfType<Type> = HistoryEvent & { readonly type: Type };
 
 /** Operation "a1" belongs to client "a". */
-export const of = (op: Operation) => {
+export const eventsFor = (op: Operation) => {
   const event =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
       type: Type,
-      rest: (...values: Values) => Omit<Of<Type>, "type" | "at" | "op">,
+      buildFields: (...values: Values) => Omit<EventOfType<Type>, "type" | "at" | "op">,
     ) =>
     (at: number, ...values: Values) =>
-      ({ type, at, op, ...rest(...values) }) as Of<Type>;
+      ({ type, at, op, ...buildFields(...values) }) as EventOfType<Type>;
   return {
-    asks: event("invoked", (more: Partial<Invoked> = {}) => ({
+    invokes: event("invoked", (overrides: Partial<Invoked> = {}) => ({
       client: op.charAt(0),
       names: ["x"],
       capacity: 1,
       weight: 1,
-      ...more,
+      ...overrides,
     })),
     queued: event("queued", () => ({})),
     granted: event("granted", (until: number, ...fences: number[]) => ({ until, fences })),
@@ -52,22 +52,22 @@ export const of = (op: Operation) => {
       accepted,
       ...(fence !== undefined && { fence }),
     })),
-    holds: (until: number, fence?: number, more: Partial<ServerHolder> = {}): ServerHolder => ({
+    holds: (until: number, fence?: number, overrides: Partial<ServerHolder> = {}): ServerHolder => ({
       op,
       until,
       weight: 1,
       ...(fence !== undefined && { fence }),
-      ...more,
+      ...overrides,
     }),
   };
 };
-export const [a1, b1, c1, d1] = [of("a1"), of("b1"), of("c1"), of("d1")];
+export const [a1, b1, c1, d1] = [eventsFor("a1"), eventsFor("b1"), eventsFor("c1"), eventsFor("d1")];
 
-export const server = (
+export const serverState = (
   at: number,
   holders: readonly ServerHolder[],
   queue: readonly Operation[] = [],
-  more: Partial<ServerState> = {},
+  overrides: Partial<ServerState> = {},
 ): ServerState => ({
   type: "server",
   at,
@@ -75,19 +75,19 @@ export const server = (
   capacity: 1,
   holders,
   queue: queue.map((op) => ({ op })),
-  ...more,
+  ...overrides,
 });
-export const fault = (at: number, breaks: Fault["breaks"], more: Partial<Fault> = {}): Fault => ({
+export const fault = (at: number, breaks: Fault["breaks"], overrides: Partial<Fault> = {}): Fault => ({
   type: "fault",
   at,
   what: "trouble",
   breaks,
-  ...more,
+  ...overrides,
 });
 export const quiet = (at: number): HistoryEvent => ({ type: "quiet", at });
 export const end = (at: number, keys = 0): End => ({ type: "end", at, keys });
 
-export function verdict(
+export function findViolations(
   check: string,
   events: readonly HistoryEvent[],
   options: Omit<CheckOptions, "checks"> = {},

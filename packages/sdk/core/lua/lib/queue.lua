@@ -20,7 +20,7 @@ local Waiter = require('locks.waiter')
 local Queue = {}
 
 -- A skipped waiter's entry can be deleted this long after the waiter joined.
-local SKIPPED_MS = 3600000
+local SKIPPED_WAITER_TTL_MS = 3600000
 
 -- Lower score bound for waiters behind the first. "(" makes it exclusive.
 local function behind_first(record)
@@ -170,9 +170,9 @@ function Queue.clean_up(lock)
   if lock.entry_to_delete then redis.call('ZREM', key, lock.entry_to_delete) end
   if lock.has_new_leftovers then delete_stale_entries_if_due(lock) end
   if lock.has_skipped then
-    -- Delete skipped waiters that joined more than SKIPPED_MS ago. Their scores range from
+    -- Delete skipped waiters that joined more than SKIPPED_WAITER_TTL_MS ago. Their scores range from
     -- -cutoff_ticket to 0.
-    local cutoff_ticket = (Clock.now() - SKIPPED_MS) * 1000
+    local cutoff_ticket = (Clock.now() - SKIPPED_WAITER_TTL_MS) * 1000
     redis.call('ZREMRANGEBYSCORE', key, Form.digits(-cutoff_ticket), '(0')
   end
 end

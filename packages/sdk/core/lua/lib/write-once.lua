@@ -35,7 +35,7 @@ local Save = require('locks.save')
 local WriteOnce = {}
 
 -- How long a receipt outlives the lease. Clients retry until the lease expires.
-local SPARE_MS = 60000
+local RECEIPT_RETENTION_MS = 60000
 
 -- The status stored by an earlier execution, or false.
 local receipt
@@ -50,7 +50,7 @@ function WriteOnce.read(...)
 end
 
 local function store_receipt(status, expires_at)
-  redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
+  redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + RECEIPT_RETENTION_MS - Clock.now()))
 end
 
 -- Returns the lease's holder if the lease is still valid, or nil. The fencing token must match too. If the

@@ -9,8 +9,8 @@ local Ttl = require('runs.ttl')
 
 local Start = {}
 
--- How long the client can skip re-adding the job to the job list. Matches LISTED_FOR_MS in job-list.ts.
-local LISTED_FOR_MS = 1800000
+-- How long the client can skip re-adding the job to the job list. Matches RELIST_INTERVAL_MS in job-list.ts.
+local RELIST_INTERVAL_MS = 1800000
 
 -- 400 days. A scheduled job's record outlives its history so that a run after a long pause can detect missed
 -- runs.
@@ -117,13 +117,13 @@ local function update_job(args, job, attempt, must_be_listed)
     if args.missed_after_ms > 0 then changes.missed_after_ms = args.missed_after_ms end
     -- Keep the job marked as scheduled for as long as its history lasts. Without a schedule, a job that has
     -- stopped running would look healthy.
-    changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
-    ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
+    changes.scheduled_until = now + ttl_ms + Ttl.RETENTION_MARGIN_MS
+    ttl_ms = math.max(ttl_ms + Ttl.RETENTION_MARGIN_MS, SCHEDULED_JOB_TTL_MS)
   end
   -- A new schedule takes effect now, or at this run's scheduled time if the run started early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
-  if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end
+  if must_be_listed then changes.listed_until = now + RELIST_INTERVAL_MS end
   if time and time > (job.latest_time or 0) then changes.latest_time = time end
   Job.write(job, changes, ttl_ms)
 end

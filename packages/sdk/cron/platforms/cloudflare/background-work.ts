@@ -9,23 +9,23 @@ export interface CloudflareContext {
  * calls. Rejects with the first error only after all work settles, so the lock isn't released while work is still
  * running.
  */
-export async function finishAllWork<Context extends CloudflareContext>(
+export async function runAndAwaitBackgroundWork<Context extends CloudflareContext>(
   ctx: Context,
   handler: (ctx: Context) => unknown,
 ): Promise<unknown> {
   const pending: Promise<unknown>[] = [];
   const errors: unknown[] = [];
   let hasEnded = false;
-  const watch = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
-  const watched = replaceWaitUntil(ctx, (work) => {
+  const captureError = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
+  const trackedCtx = replaceWaitUntil(ctx, (work) => {
     if (hasEnded) return ctx.waitUntil(work);
     // Give Cloudflare a promise that never rejects. Otherwise, Cloudflare would report the trigger as failed, even
     // though another attempt may succeed.
-    const settled = watch(work);
+    const settled = captureError(work);
     pending.push(settled);
     ctx.waitUntil(settled);
   });
-  const result = await watch((async () => handler(watched))());
+  const result = await captureError((async () => handler(trackedCtx))());
   while (pending.length > 0) await Promise.all(pending.splice(0));
   hasEnded = true;
   if (errors.length > 0) throw errors[0];
@@ -41,12 +41,12 @@ function replaceWaitUntil<Context extends CloudflareContext>(
   waitUntil: CloudflareContext["waitUntil"],
 ): Context {
   // Instrumentation overwrites `waitUntil` with a wrapper. That write must not reach the original `ctx`.
-  const own = { waitUntil };
+  const overrides = { waitUntil };
   return new Proxy(ctx, {
     defineProperty: (target, key, descriptor) =>
-      Reflect.defineProperty(key === "waitUntil" ? own : target, key, descriptor),
+      Reflect.defineProperty(key === "waitUntil" ? overrides : target, key, descriptor),
     get(target, key) {
-      if (key === "waitUntil") return own.waitUntil;
+      if (key === "waitUntil") return overrides.waitUntil;
       const value: unknown = Reflect.get(target, key);
       return typeof value === "function" ? value.bind(target) : value;
     },

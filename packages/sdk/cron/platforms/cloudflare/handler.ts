@@ -4,7 +4,7 @@ import { parseSchedule } from "../../schedule/schedule.ts";
 import { warmUpSchedules } from "../../schedule/warm-up.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { requireDone } from "../responses.ts";
-import { type CloudflareContext, finishAllWork } from "./background-work.ts";
+import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
 import { asController, type Controller, checkArguments } from "./controller.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
@@ -19,9 +19,17 @@ const CLOUDFLARE = {
  * The run doubles as the controller, so existing `scheduled` handlers work unchanged. `Given` is the type the handler
  * declares for that argument, often still `ScheduledEvent`.
  */
-type Work<Env, Context, Given> = (run: ScheduledRun & Controller & Given, env: Env, ctx: Context) => unknown;
+type JobFunction<Env, Context, Given> = (
+  run: ScheduledRun & Controller & Given,
+  env: Env,
+  ctx: Context,
+) => unknown;
 
-type Scheduled<Env, Context> = (controller: CloudflareTrigger, env: Env, ctx: Context) => Promise<void>;
+type ScheduledHandler<Env, Context> = (
+  controller: CloudflareTrigger,
+  env: Env,
+  ctx: Context,
+) => Promise<void>;
 
 interface Options<Env, Context> extends Omit<CronHandlerOptions, "store"> {
   /**
@@ -37,7 +45,7 @@ export interface CloudflareJob<Env = unknown, Context = CloudflareContext, Given
   /** The job's Cron Trigger, as written in the Worker's configuration. Multiple jobs can share a trigger. */
   readonly schedule: string;
   /** The function to run. It receives the same arguments as in the single-job form. */
-  readonly run: Work<Env, Context, Given>;
+  readonly run: JobFunction<Env, Context, Given>;
 }
 
 /**
@@ -65,7 +73,7 @@ export function cloudflareCron<
 >(
   jobs: Readonly<Record<string, CloudflareJob<Env, Context, Given>>>,
   options?: Options<Env, Context>,
-): Scheduled<Env, Context>;
+): ScheduledHandler<Env, Context>;
 /**
  * Creates a Worker `scheduled` handler that runs your function once per scheduled time of each Cron Trigger. It finds
  * the database in the Worker's `env` and rejects unless the occurrence succeeded. Does no I/O until it's invoked.
@@ -94,25 +102,35 @@ export function cloudflareCron<
   Env = unknown,
   Context extends CloudflareContext = CloudflareContext,
   Given = unknown,
->(job: string, fn: Work<Env, Context, Given>, options?: Options<Env, Context>): Scheduled<Env, Context>;
+>(
+  job: string,
+  fn: JobFunction<Env, Context, Given>,
+  options?: Options<Env, Context>,
+): ScheduledHandler<Env, Context>;
 export function cloudflareCron(
-  first: string | Jobs,
-  second?: AnyWork | AnyOptions,
-  third?: AnyOptions,
-): AnyScheduled {
-  if (typeof first === "object" && first !== null) return handleJobs(first, second as AnyOptions);
-  return handleJob(first, second as AnyWork, third);
+  jobOrJobs: string | Jobs,
+  fnOrOptions?: AnyJobFunction | AnyOptions,
+  jobOptions?: AnyOptions,
+): AnyScheduledHandler {
+  if (typeof jobOrJobs === "object" && jobOrJobs !== null)
+    return handleJobs(jobOrJobs, fnOrOptions as AnyOptions);
+  return handleJob(jobOrJobs, fnOrOptions as AnyJobFunction, jobOptions);
 }
 
 type Jobs = Readonly<Record<string, CloudflareJob>>;
-type AnyWork = CloudflareJob["run"];
+type AnyJobFunction = CloudflareJob["run"];
 type AnyOptions = Options<unknown, CloudflareContext>;
-type AnyScheduled = Scheduled<unknown, CloudflareContext>;
+type AnyScheduledHandler = ScheduledHandler<unknown, CloudflareContext>;
 
-function handleJob(job: string, fn: AnyWork, options: AnyOptions = {}): AnyScheduled {
+function handleJob(job: string, fn: AnyJobFunction, options: AnyOptions = {}): AnyScheduledHandler {
   const { store, ...others } = { ...options };
-  const isPerTrigger = typeof store === "function";
-  const handle = createHandler(CLOUDFLARE, job, fn, isPerTrigger ? others : (options as CronHandlerOptions));
+  const isStoreFactory = typeof store === "function";
+  const handle = createHandler(
+    CLOUDFLARE,
+    job,
+    fn,
+    isStoreFactory ? others : (options as CronHandlerOptions),
+  );
   warmUpSchedules();
   return async function (this: unknown, trigger, env, ctx) {
     checkArguments(trigger, ctx);
@@ -123,37 +141,43 @@ function handleJob(job: string, fn: AnyWork, options: AnyOptions = {}): AnySched
       // With `maxRequests`, leave `ttlMs` unset so that the default TTL can grow until its renewals fit that limit.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
-    const database = isPerTrigger ? { store: store(trigger, env, ctx) } : { env: env as object };
+    const database = isStoreFactory ? { store: store(trigger, env, ctx) } : { env: env as object };
     const client = { ...database, host: "cloudflare", waitUntil };
     const outcome = await handle({ client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } }, (attempt) =>
-      finishAllWork(ctx, (watched) => fn.call(this, asController(attempt, trigger), env, watched)),
+      runAndAwaitBackgroundWork(ctx, (trackedCtx) =>
+        fn.call(this, asController(attempt, trigger), env, trackedCtx),
+      ),
     );
     requireDone(outcome);
   };
 }
 
-function handleJobs(jobs: Jobs, shared: AnyOptions = {}): AnyScheduled {
+function handleJobs(jobs: Jobs, sharedOptions: AnyOptions = {}): AnyScheduledHandler {
   const entries = Array.isArray(jobs) ? [] : Object.entries(jobs);
   const isComplete = (job: CloudflareJob) =>
     typeof job?.schedule === "string" && typeof job.run === "function";
-  if (entries.length === 0 || !entries.every(([, job]) => isComplete(job)) || typeof shared !== "object")
+  if (
+    entries.length === 0 ||
+    !entries.every(([, job]) => isComplete(job)) ||
+    typeof sharedOptions !== "object"
+  )
     throw invalid(
       "cloudflareCron needs either (name, fn) or an object with each job's schedule and run function: " +
         'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
     );
-  const handlers = entries.map(([name, { run, ...own }]) => ({
-    schedule: normalize(own.schedule),
-    scheduled: handleJob(name, run, { ...shared, ...own }),
+  const handlers = entries.map(([name, { run, ...jobOptions }]) => ({
+    schedule: normalize(jobOptions.schedule),
+    scheduled: handleJob(name, run, { ...sharedOptions, ...jobOptions }),
   }));
   return async function (this: unknown, trigger, env, ctx) {
     checkArguments(trigger, ctx);
-    const fired = trigger.cron && normalize(trigger.cron);
-    const due = handlers.filter(({ schedule }) => schedule === fired);
-    if (due.length === 0) throw noJobError(trigger, jobs);
+    const firedSchedule = trigger.cron && normalize(trigger.cron);
+    const matchingHandlers = handlers.filter(({ schedule }) => schedule === firedSchedule);
+    if (matchingHandlers.length === 0) throw noJobError(trigger, jobs);
     const settled = await Promise.allSettled(
-      due.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),
+      matchingHandlers.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),
     );
-    const errors = settled.flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
+    const errors = settled.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
     if (errors.length > 1)
       throw new AggregateError(errors, `${errors.length} jobs failed: ${errors.join("; ")}`);
     if (errors.length === 1) throw errors[0];
@@ -165,9 +189,9 @@ function normalize(expression: string): string {
 }
 
 function noJobError({ cron }: CloudflareTrigger, jobs: Jobs): Error {
-  const known = Object.entries(jobs).map(([name, { schedule }]) => `${name} uses "${schedule}"`);
+  const jobDescriptions = Object.entries(jobs).map(([name, { schedule }]) => `${name} uses "${schedule}"`);
   const cause = cron
     ? `no cloudflareCron job matches the trigger "${cron}". Add a job, or remove the trigger from the Worker's config. Jobs`
     : "cloudflareCron can't choose a job without a cron expression. With wrangler dev, add ?cron=… to the URL. Jobs";
-  return invalid(`${cause}: ${known.join(", ")}.`);
+  return invalid(`${cause}: ${jobDescriptions.join(", ")}.`);
 }

@@ -20,11 +20,11 @@ const MIN_TTL_MS = 30_000;
 const INTERVALS_PER_TTL = 1.5;
 
 export function chooseTtlMs(trigger: CloudflareTrigger, lockAtMostForMs = TRIGGER_LIMIT_MS): number {
-  const wantedMs = Math.min(INTERVALS_PER_TTL * untilNextMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
-  return Math.min(Math.max(Math.ceil(wantedMs), MIN_TTL_MS), lockAtMostForMs);
+  const targetMs = Math.min(INTERVALS_PER_TTL * nextIntervalMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
+  return Math.min(Math.max(Math.ceil(targetMs), MIN_TTL_MS), lockAtMostForMs);
 }
 
-function untilNextMs({ cron, scheduledTime }: CloudflareTrigger): number {
+function nextIntervalMs({ cron, scheduledTime }: CloudflareTrigger): number {
   const next = cron ? parseSchedule(cron, { dialect: "cloudflare" }).after(scheduledTime) : undefined;
   return next === undefined
     ? Number.POSITIVE_INFINITY

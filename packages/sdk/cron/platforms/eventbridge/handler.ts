@@ -13,9 +13,9 @@ import type { ScheduledEvent } from "./occurrence.ts";
 import { untilNextRateMs } from "./rate.ts";
 
 /** The default `lockAtMostForMs`, unless the invocation has more time left. */
-const LIMIT_MS = 900_000;
+const DEFAULT_TIME_LIMIT_MS = 900_000;
 /** Time reserved for returning the result. If the function timed out, Lambda would retry work that's already done. */
-const RETURN_MS = 500;
+const RETURN_MARGIN_MS = 500;
 
 /** The part of Lambda's `context` that `withEventBridge` needs. */
 export interface LambdaContext {
@@ -65,9 +65,9 @@ export function withEventBridge<
 ): (event: Event, context: Context) => Promise<Result> {
   const platform = {
     maker: "withEventBridge",
-    limitMs: LIMIT_MS,
+    limitMs: DEFAULT_TIME_LIMIT_MS,
     enforcesLimit: true,
-    run: { lockAtMostForMs: LIMIT_MS },
+    run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
   const handle = createHandler(
     platform,
@@ -89,34 +89,39 @@ export function withEventBridge<
           "the event has the expected fields.",
       );
     const { occurrence, origin, scheduledAt } = await describeInvocation(name, event, context.awsRequestId);
-    const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };
+    const knownLimit = { ms: context.getRemainingTimeInMillis(), settingName: "the function's timeout" };
     // With the default `waitMs` from `createHandler`, the call would wait for nearly all of a short timeout, then start
     // work that can't finish. Waiting past the next run would let a slow job build a backlog.
     const waitMs = Math.floor(Math.min(knownLimit.ms / 2, untilNextRateMs(options.schedule, scheduledAt)));
-    const background: Promise<unknown>[] = [];
-    const firing = {
-      client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
+    const backgroundWork: Promise<unknown>[] = [];
+    const invocation = {
+      client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void backgroundWork.push(work) },
       run: { ...platform.run, job: name, occurrence, waitMs },
       origin,
       knownLimit,
     };
     try {
       return (await new Promise<unknown>((resolve, reject) => {
-        const delivered = handle(firing, async (run) => {
+        const outcomePromise = handle(invocation, async (run) => {
           const result = await callHandler(handler, event, withRun(context, run));
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
           if (!isUnsuccessfulResponse(result)) resolve(result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
-        background.push(
-          delivered.then((done) => resolve("result" in done ? done.result : undefined), reject),
+        backgroundWork.push(
+          outcomePromise.then((outcome) => resolve("result" in outcome ? outcome.result : undefined), reject),
         );
       })) as Result;
     } finally {
       // Wait for background work here, because Lambda freezes the process as soon as the handler returns.
       const leftMs = context.getRemainingTimeInMillis();
-      await raceTimeout(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
+      await raceTimeout(
+        systemClock,
+        Math.max(leftMs - RETURN_MARGIN_MS, leftMs / 2),
+        drain(backgroundWork),
+        undefined,
+      );
     }
   };
 }
@@ -126,11 +131,11 @@ export function withEventBridge<
  */
 function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   checkObject(options, "withEventBridge option");
-  const { schedule, ...unscheduled } = options;
+  const { schedule, ...optionsWithoutSchedule } = options;
   if (schedule !== undefined && !/^\s*(?:rate|at)\(.+\)\s*$/i.test(schedule)) return options;
   if (options.onMissed)
     throw invalid("onMissed needs a schedule with fixed times, such as cron(0 2 * * ? *).");
-  return unscheduled;
+  return optionsWithoutSchedule;
 }
 
 /** Throws if Lambda should retry the invocation. */
@@ -138,14 +143,14 @@ function checkOutcome(
   outcome: Outcome<unknown>,
   { overlap, whenRunning }: CronHandlerOptions,
 ): Outcome<unknown> {
-  const why = outcome.outcome === "skipped" && outcome.why;
+  const skipReason = outcome.outcome === "skipped" && outcome.why;
   // The app chose to drop this run. Failing would raise alarms and send its event to the dead-letter queue.
-  if (why === "overlap" && overlap === "skip") {
+  if (skipReason === "overlap" && overlap === "skip") {
     console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: another run holds the job's lock.`);
     return outcome;
   }
   // `requireDone` would also throw, but its error advises turning on waiting, which is already the default here.
-  if (why === "overlap" || (why === "running" && whenRunning !== "skip"))
+  if (skipReason === "overlap" || (skipReason === "running" && whenRunning !== "skip"))
     throw new HoldfastError(
       "timeout",
       `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
@@ -156,6 +161,6 @@ function checkOutcome(
 }
 
 /** Background work can add more background work. */
-async function drain(background: Promise<unknown>[]): Promise<void> {
-  while (background.length > 0) await Promise.all(background.splice(0));
+async function drain(backgroundWork: Promise<unknown>[]): Promise<void> {
+  while (backgroundWork.length > 0) await Promise.all(backgroundWork.splice(0));
 }

@@ -1,11 +1,11 @@
-import type { Origin } from "../../job/delivery-origin.ts";
+import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
-import { fitTrigger } from "../trigger-name.ts";
-import { describeTime, NO_TIME, readEvent, SET_INPUT } from "./occurrence.ts";
+import { shortenTriggerName } from "../trigger-name.ts";
+import { describeInvalidTime, NO_TIME_PROBLEM, readEvent, SET_INPUT_ADVICE } from "./occurrence.ts";
 
 interface Invocation {
   readonly occurrence: string;
-  readonly origin: Origin;
+  readonly origin: DeliveryOrigin;
   readonly scheduledAt?: number | undefined;
 }
 
@@ -19,25 +19,26 @@ export async function describeInvocation(
   event: unknown,
   requestId: string | undefined,
 ): Promise<Invocation> {
-  const read = readEvent(event);
+  const parsedEvent = readEvent(event);
   // Treat an event dated 1970 as a manual run. That's the date of the sample event in the Lambda console and the SAM
   // CLI.
-  const fired = "occurrence" in read && Date.parse(read.occurrence) === 0 ? NO_TIME : read;
-  if ("cause" in fired) {
+  const identity =
+    "occurrence" in parsedEvent && Date.parse(parsedEvent.occurrence) === 0 ? NO_TIME_PROBLEM : parsedEvent;
+  if ("cause" in identity) {
     // Warn, because this may be a scheduled run: a target with a constant input looks exactly like a console test.
     console.warn(
-      `holdfast: treating this invocation of ${job} as a manual run, because ${fired.cause}. ` +
-        `A duplicate trigger would rerun the job. ${fired.fix}`,
+      `holdfast: treating this invocation of ${job} as a manual run, because ${identity.cause}. ` +
+        `A duplicate trigger would rerun the job. ${identity.fix}`,
     );
     // Lambda keeps the request ID when it retries, so its retries are the same occurrence.
     return { occurrence: `by hand ${requestId || crypto.randomUUID()}`, origin: {} };
   }
-  const { occurrence } = fired;
+  const { occurrence } = identity;
   const scheduledAt = parseTime(occurrence);
   if (scheduledAt === undefined)
     console.warn(
-      `holdfast: identifying this invocation of ${job} by an ID, because ${describeTime(occurrence)}. ` +
-        `Later events with the same value are skipped as duplicates. ${SET_INPUT}`,
+      `holdfast: identifying this invocation of ${job} by an ID, because ${describeInvalidTime(occurrence)}. ` +
+        `Later events with the same value are skipped as duplicates. ${SET_INPUT_ADVICE}`,
     );
-  return { occurrence, scheduledAt, origin: { trigger: await fitTrigger(fired.job) } };
+  return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(identity.job) } };
 }

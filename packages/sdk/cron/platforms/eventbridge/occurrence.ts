@@ -8,24 +8,24 @@ export interface ScheduledEvent {
   readonly resources: readonly string[];
 }
 
-interface Fired {
+interface RunIdentity {
   readonly job: string;
   readonly occurrence: string;
 }
 
 /** Why an event doesn't identify a run, and how to fix that. */
-interface Problem {
+interface EventProblem {
   readonly cause: string;
   readonly fix: string;
 }
 
-const RULE = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
-const SCHEDULE = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
+const RULE_ARN_PATTERN = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
+const SCHEDULE_ARN_PATTERN = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
 /**
  * A `time` identifies a run only if it contains a date, an epoch time, or an execution ID. Later events could repeat
  * any other value, which would make them all duplicates.
  */
-const RUN_IDENTIFIERS = [
+const RUN_ID_PATTERNS = [
   // 2026-01-31, 2026/1/31, 2026-W05, or 20260131
   /(?<!\d)(19|20)\d\d([-/.]w?\d\d?(?!\d)|[01]\d[0-3]\d)/i,
   // 31.1.2026
@@ -40,13 +40,16 @@ const RUN_IDENTIFIERS = [
   /(?=[a-z\d]{16})[a-z]*\d+[a-z]/i,
 ];
 
-export const SET_INPUT =
+export const SET_INPUT_ADVICE =
   "In a rule, pass the event unchanged. In Scheduler, set the input to " +
   '{"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.';
 
-export const NO_TIME: Problem = { cause: "its event has no scheduled time or ARN", fix: SET_INPUT };
+export const NO_TIME_PROBLEM: EventProblem = {
+  cause: "its event has no scheduled time or ARN",
+  fix: SET_INPUT_ADVICE,
+};
 
-const UNREPLACED: Problem = {
+const PLACEHOLDER_PROBLEM: EventProblem = {
   cause: "Scheduler didn't replace the <aws.scheduler.…> placeholders in its event",
   fix:
     "Check their spelling, and that their angle brackets aren't escaped in the schedule's input. Terraform's " +
@@ -67,23 +70,27 @@ export function fromEventBridge(event: ScheduledEvent): {
   readonly job: string;
   readonly occurrence: string;
 } {
-  const read = readEvent(event);
-  if ("cause" in read)
-    throw invalid(`fromEventBridge can't identify this run, because ${read.cause}. ${read.fix}`);
-  return read;
+  const parsedEvent = readEvent(event);
+  if ("cause" in parsedEvent)
+    throw invalid(
+      `fromEventBridge can't identify this run, because ${parsedEvent.cause}. ${parsedEvent.fix}`,
+    );
+  return parsedEvent;
 }
 
-export function readEvent(event: unknown): Fired | Problem {
+export function readEvent(event: unknown): RunIdentity | EventProblem {
   const { time, resources } = Object(event) as { readonly time?: unknown; readonly resources?: unknown };
   const arn = Array.isArray(resources) ? String(resources[0]) : "";
-  const job = (RULE.exec(arn) ?? SCHEDULE.exec(arn))?.[1];
+  const job = (RULE_ARN_PATTERN.exec(arn) ?? SCHEDULE_ARN_PATTERN.exec(arn))?.[1];
   const text = typeof time === "string" ? time : "";
-  const isRun = RUN_IDENTIFIERS.some((pattern) => pattern.test(text));
-  if (job !== undefined && isRun) return { job, occurrence: text };
-  if (`${text} ${job ?? arn}`.includes("aws.scheduler.")) return UNREPLACED;
-  return text && !isRun ? { cause: describeTime(text), fix: SET_INPUT } : NO_TIME;
+  const identifiesRun = RUN_ID_PATTERNS.some((pattern) => pattern.test(text));
+  if (job !== undefined && identifiesRun) return { job, occurrence: text };
+  if (`${text} ${job ?? arn}`.includes("aws.scheduler.")) return PLACEHOLDER_PROBLEM;
+  return text && !identifiesRun
+    ? { cause: describeInvalidTime(text), fix: SET_INPUT_ADVICE }
+    : NO_TIME_PROBLEM;
 }
 
-export function describeTime(time: string): string {
+export function describeInvalidTime(time: string): string {
   return `its event's time, ${JSON.stringify(time.slice(0, 64))}, isn't a timestamp`;
 }

@@ -1,6 +1,6 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../runs/validate.ts";
 
-const RATE = /^\s*rate\(\s*(\d+)\s*(minute|hour|day)s?\s*\)\s*$/;
+const RATE_PATTERN = /^\s*rate\(\s*(\d+)\s*(minute|hour|day)s?\s*\)\s*$/;
 const UNIT_MS: Readonly<Record<string, number>> = { minute: MINUTE_MS, hour: HOUR_MS, day: DAY_MS };
 
 /**
@@ -8,7 +8,7 @@ const UNIT_MS: Readonly<Record<string, number>> = { minute: MINUTE_MS, hour: HOU
  * has no fixed times, so the intervals are counted from the event's time.
  */
 export function untilNextRateMs(schedule: string | undefined, scheduledAt: number | undefined): number {
-  const [, count, unit = ""] = RATE.exec(String(schedule).toLowerCase()) ?? [];
+  const [, count, unit = ""] = RATE_PATTERN.exec(String(schedule).toLowerCase()) ?? [];
   const intervalMs = Number(count) * (UNIT_MS[unit] ?? 0);
   if (!intervalMs || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // An event can arrive early, or after later ones were due.

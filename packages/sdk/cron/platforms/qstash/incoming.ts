@@ -6,14 +6,14 @@ export interface HonoContext {
 }
 
 /** A Worker's bindings, and the function that keeps it alive after the response. */
-interface Worker {
+interface WorkerContext {
   readonly env: object;
-  waitUntil(work: Promise<unknown>): void;
+  waitUntil(promise: Promise<unknown>): void;
 }
 
-export interface Incoming {
+export interface IncomingRequest {
   readonly request: Request;
-  readonly worker: Worker | undefined;
+  readonly worker: WorkerContext | undefined;
   /** Reads the raw body and leaves it readable for the handler. */
   readBody(): Promise<ArrayBuffer>;
   /** Returns the response in Hono's `c.res`, if the handler or a later middleware has set it. */
@@ -21,10 +21,10 @@ export interface Incoming {
 }
 
 /** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
-export function readIncoming([first, env, ctx]: readonly unknown[]): Incoming {
-  if (isRequest(first))
-    return { request: first, worker: findWorker(env, ctx), readBody: () => copyBody(first) };
-  const { req } = Object(first) as Partial<HonoContext>;
+export function readIncomingRequest([input, env, ctx]: readonly unknown[]): IncomingRequest {
+  if (isRequest(input))
+    return { request: input, worker: findWorker(env, ctx), readBody: () => copyBody(input) };
+  const { req } = Object(input) as Partial<HonoContext>;
   if (!isRequest(req?.raw))
     throw invalid(
       "withQStash needs a Request or Hono's context, because QStash signs the raw body. In another framework, call " +
@@ -32,9 +32,9 @@ export function readIncoming([first, env, ctx]: readonly unknown[]): Incoming {
     );
   // Hono caches a body that a middleware has already read.
   const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
-  const c = first as { readonly finalized?: boolean; readonly res?: unknown };
+  const c = input as { readonly finalized?: boolean; readonly res?: unknown };
   const readResponse = () => (c.finalized ? c.res : undefined);
-  return { request: req.raw, worker: findHonoWorker(first as object), readBody, readResponse };
+  return { request: req.raw, worker: findHonoWorker(input as object), readBody, readResponse };
 }
 
 function isRequest(value: unknown): value is Request {
@@ -50,12 +50,15 @@ function copyBody(request: Request): Promise<ArrayBuffer> {
   return request.clone().arrayBuffer();
 }
 
-function findWorker(env: unknown, ctx: unknown): Worker | undefined {
+function findWorker(env: unknown, ctx: unknown): WorkerContext | undefined {
   if (typeof Object(ctx).waitUntil !== "function") return undefined;
-  return { env: env as object, waitUntil: (work) => (ctx as Worker).waitUntil(work) };
+  return { env: env as object, waitUntil: (promise) => (ctx as WorkerContext).waitUntil(promise) };
 }
 
-function findHonoWorker(c: { readonly env?: unknown; readonly executionCtx?: unknown }): Worker | undefined {
+function findHonoWorker(c: {
+  readonly env?: unknown;
+  readonly executionCtx?: unknown;
+}): WorkerContext | undefined {
   try {
     return findWorker(c.env, c.executionCtx);
   } catch {

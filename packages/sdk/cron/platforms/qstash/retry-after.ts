@@ -4,7 +4,7 @@ import type { Outcome } from "../../job/outcome.ts";
 /**
  * Gives delays of 1, 5, and 25 minutes. Together, they outlast a run that holds the lock for the default 30 minutes.
  */
-const GROWTH = 5;
+const BACKOFF_FACTOR = 5;
 
 /**
  * Shortens the delay for a message that found its job busy. The outcome's delay assumes that every run ahead of it
@@ -19,11 +19,11 @@ export function withRetryDelay(
   if (outcome.outcome !== "skipped" || (outcome.why !== "running" && outcome.why !== "overlap"))
     return outcome;
   const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
-  const retried = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
+  const retryCount = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
   // Scale the delay by the number of runs ahead of this message, so that messages rejected together don't all retry
   // together.
   const runsAhead = Math.max(Math.round(worstCaseMs / lockAtMostForMs), 1);
-  const delayMs = runsAhead * MINUTE_MS * GROWTH ** retried;
+  const delayMs = runsAhead * MINUTE_MS * BACKOFF_FACTOR ** retryCount;
   // QStash delays a retry by a day at most.
   return { ...outcome, retryAfterMs: Math.min(delayMs, worstCaseMs, DAY_MS - MINUTE_MS) };
 }

@@ -10,9 +10,9 @@ import { type CronHandlerOptions, createHandler } from "../handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { answerFor, holdfastErrorResponse } from "../responses.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
-import { findTimeLimit } from "../vercel-deadline.ts";
+import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { type WithRun, withRun } from "../with-run.ts";
-import { type HonoContext, type Incoming, readIncoming } from "./incoming.ts";
+import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming.ts";
 import { withRetryDelay } from "./retry-after.ts";
 import { findSignatureProblem } from "./signature.ts";
 
@@ -20,7 +20,7 @@ import { findSignatureProblem } from "./signature.ts";
  * The assumed time limit, because most hosts don't report theirs. It's long so that the lock doesn't expire before the
  * handler ends.
  */
-const LIMIT_MS = 1_800_000;
+const DEFAULT_TIME_LIMIT_MS = 1_800_000;
 /** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
 const MAX_WORKER_WAIT_REQUESTS = 9;
 
@@ -90,9 +90,9 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
 ): (request: Input, ...rest: Rest) => Promise<Response> {
   const platform = {
     maker: "withQStash",
-    limitMs: LIMIT_MS,
+    limitMs: DEFAULT_TIME_LIMIT_MS,
     enforcesLimit: true,
-    run: { lockAtMostForMs: LIMIT_MS },
+    run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
   const handle = createHandler(
     platform,
@@ -102,7 +102,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
   );
 
   return async (input, ...rest) => {
-    const incoming = readIncoming([input, ...rest]);
+    const incoming = readIncomingRequest([input, ...rest]);
     const rejection = await authorize(incoming, options);
     if (rejection) return rejection;
     const name = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
@@ -111,18 +111,18 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     const { request, worker } = incoming;
     const { store } = options as Options<[Input, ...Rest]>;
     // The Worker's `env` configures the default store, so it can't be passed along with another one.
-    const database = isStoreFunction(store)
+    const storeOptions = isStoreFunction(store)
       ? { store: store(input, ...rest) }
       : worker && { env: worker.env };
-    const knownLimit = findTimeLimit();
-    const firing = {
-      client: { host: "qstash", ...database, ...(worker && { waitUntil: worker.waitUntil }) },
+    const knownLimit = findVercelTimeLimit();
+    const invocation = {
+      client: { host: "qstash", ...storeOptions, ...(worker && { waitUntil: worker.waitUntil }) },
       run: {
         ...platform.run,
         job: name,
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
-        waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? LIMIT_MS) / 2)),
+        waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? DEFAULT_TIME_LIMIT_MS) / 2)),
         // Turn off retries within this delivery, because its body can only be read once. Setting `attempts` would
         // otherwise turn them on.
         backoff: undefined as never,
@@ -130,16 +130,17 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
       knownLimit,
     };
-    let call: Promise<unknown> | undefined;
-    const delivered = handle(firing, (run) => {
-      call = (async () => findResult(await handler(withRun(input, run), ...rest), incoming))();
-      return requireSuccess(call);
+    let handlerCall: Promise<unknown> | undefined;
+    const pendingOutcome = handle(invocation, (run) => {
+      handlerCall = (async () => findResult(await handler(withRun(input, run), ...rest), incoming))();
+      return requireSuccess(handlerCall);
     });
-    const response = await delivered.then(
-      (outcome) => answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? LIMIT_MS)),
+    const response = await pendingOutcome.then(
+      (outcome) =>
+        answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? DEFAULT_TIME_LIMIT_MS)),
       (error) => holdfastErrorResponse(name, error),
     );
-    const result = await call;
+    const result = await handlerCall;
     return isResponse(result) ? result : response;
   };
 }
@@ -150,36 +151,37 @@ function isStoreFunction(store: unknown): store is (...args: never) => Store {
 
 function checkOptions(options: Options<never>): CronHandlerOptions {
   checkObject(options, "withQStash option");
-  const { url, ...shared } = options as QStashOptions & CronHandlerOptions;
+  const { url, ...commonOptions } = options as QStashOptions & CronHandlerOptions;
   if (url !== undefined && (typeof url !== "string" || url === ""))
     throw invalid("url must be the URL that QStash calls, such as https://app.example/api/report.");
-  if (shared.backoff !== undefined)
+  if (commonOptions.backoff !== undefined)
     throw invalid("withQStash doesn't support backoff. Configure retries in QStash instead.");
-  if (shared.onMissed && !shared.schedule)
+  if (commonOptions.onMissed && !commonOptions.schedule)
     throw invalid("onMissed needs a schedule: pass one, such as 0 2 * * *.");
   // With a store function, `env` only supplies the signing keys and `CRON_SECRET`, which `authorize` reads.
-  const { store, env: _env, ...others } = shared;
-  return isStoreFunction(store) ? others : shared;
+  const { store, env: _env, ...optionsWithoutStore } = commonOptions;
+  return isStoreFunction(store) ? optionsWithoutStore : commonOptions;
 }
 
 /** The reason for a 401 is only logged, because the caller could be anyone. */
 async function authorize(
-  incoming: Incoming,
+  incoming: IncomingRequest,
   { env, url }: Omit<QStashOptions, "store">,
 ): Promise<Response | undefined> {
-  const places = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
-  if (await hasSecret(incoming.request.headers, readSecrets(places))) return undefined;
-  const read = (name: string) => places.map((place) => readVariable(place, name)).find(Boolean) ?? "";
-  const problem = await findSignatureProblem(incoming, read, url);
+  const envSources = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
+  if (await hasSecret(incoming.request.headers, readSecrets(envSources))) return undefined;
+  const readEnv = (name: string) =>
+    envSources.map((source) => readVariable(source, name)).find(Boolean) ?? "";
+  const problem = await findSignatureProblem(incoming, readEnv, url);
   if (problem === undefined) return undefined;
   console.warn(`holdfast: withQStash rejected a request: ${problem}.`);
   return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
 }
 
 /** Hono may send either the returned response or `c.res`, so a failure in either one wins. */
-function findResult(returned: unknown, incoming: Incoming): unknown {
-  const responses = [returned, incoming.readResponse?.()].filter(isResponse);
-  return responses.find(({ ok }) => !ok) ?? responses[0] ?? returned;
+function findResult(returnValue: unknown, incoming: IncomingRequest): unknown {
+  const responses = [returnValue, incoming.readResponse?.()].filter(isResponse);
+  return responses.find(({ ok }) => !ok) ?? responses[0] ?? returnValue;
 }
 
 /**
@@ -187,8 +189,8 @@ function findResult(returned: unknown, incoming: Incoming): unknown {
  * whether returned or thrown, even though those count as finished work outside `withQStash`. If one were recorded as a
  * success, QStash's retry would get a 200 and the message would never reach the dead-letter queue.
  */
-async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
-  const result = await call.catch((error: unknown) => {
+async function requireSuccess(handlerCall: Promise<unknown>): Promise<unknown> {
+  const result = await handlerCall.catch((error: unknown) => {
     const status = asThrownSuccess(error)?.stored.status;
     throw status ? new Error(`the handler threw a response with status ${status}.`) : error;
   });

@@ -1,6 +1,6 @@
 import { base64url, type JWTPayload, jwtVerify } from "jose";
 import { hash } from "../../../core/digest.ts";
-import type { Incoming } from "./incoming.ts";
+import type { IncomingRequest } from "./incoming.ts";
 import { matchesSignedUrl } from "./signed-url.ts";
 
 /**
@@ -20,20 +20,20 @@ type ReadVariable = (name: string) => string;
  *   apart from the changes that hosts make.
  */
 export async function findSignatureProblem(
-  { request, readBody }: Incoming,
-  read: ReadVariable,
+  { request, readBody }: IncomingRequest,
+  readEnv: ReadVariable,
   url: string | undefined,
 ): Promise<string | undefined> {
   const token = request.headers.get("upstash-signature");
   if (!token)
     return "it has no Upstash-Signature header. For a manual run, set CRON_SECRET and send it as a bearer token";
-  const keys = readKeys(request.headers, read);
+  const keys = readKeys(request.headers, readEnv);
   if (keys.length === 0)
     return (
-      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${findKeySource(read)}. ` +
+      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${findKeySource(readEnv)}. ` +
       "In a Worker, call the route with (request, env, ctx)"
     );
-  const claims = await verify(token, keys, findKeySource(read));
+  const claims = await verify(token, keys, findKeySource(readEnv));
   if (typeof claims === "string") return claims;
   if (url !== undefined && claims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
@@ -45,12 +45,12 @@ export async function findSignatureProblem(
 }
 
 /** Each QStash region has its own keys, in variables such as `US_EAST_1_QSTASH_CURRENT_SIGNING_KEY`. */
-function readKeys(headers: Headers, read: ReadVariable): string[] {
+function readKeys(headers: Headers, readEnv: ReadVariable): string[] {
   const region = headers.get("upstash-region")?.toUpperCase().replaceAll("-", "_") ?? "";
   // The header isn't signed, so it must not be able to select an arbitrary variable.
   const prefixes = /^[A-Z]{2}_[A-Z]+_\d$/.test(region) ? [`${region}_`, ""] : [""];
   return prefixes
-    .flatMap((prefix) => ["CURRENT", "NEXT"].map((which) => read(`${prefix}QSTASH_${which}_SIGNING_KEY`)))
+    .flatMap((prefix) => ["CURRENT", "NEXT"].map((slot) => readEnv(`${prefix}QSTASH_${slot}_SIGNING_KEY`)))
     .filter((key) => key !== "");
 }
 
@@ -58,8 +58,8 @@ function readKeys(headers: Headers, read: ReadVariable): string[] {
  * With `QSTASH_DEV`, Upstash's SDK accepts its development server's keys automatically. Holdfast doesn't, because those
  * keys are public, so anyone could run the job if the variable reached production.
  */
-function findKeySource(read: ReadVariable): string {
-  return ["true", "1"].includes(read("QSTASH_DEV"))
+function findKeySource(readEnv: ReadVariable): string {
+  return ["true", "1"].includes(readEnv("QSTASH_DEV"))
     ? "the output of the development server (npx @upstash/qstash-cli dev), because Holdfast doesn't load keys for QSTASH_DEV"
     : "the Upstash console";
 }

@@ -3,11 +3,13 @@
  * origin, remove a path prefix, add or remove a trailing slash, reorder and re-encode the query, and add path
  * parameters to it. Any other difference could let a message for one job run another.
  */
-export function matchesSignedUrl(signedUrl: string, seenUrl: string): boolean {
+export function matchesSignedUrl(signedUrl: string, receivedUrl: string): boolean {
   try {
-    const [signed, seen] = [new URL(signedUrl), new URL(seenUrl)];
-    const path = trimPath(seen);
-    return matchesPath(trimPath(signed), path) && matchesQuery(signed.searchParams, seen.searchParams, path);
+    const [signed, received] = [new URL(signedUrl), new URL(receivedUrl)];
+    const path = trimPath(received);
+    return (
+      matchesPath(trimPath(signed), path) && matchesQuery(signed.searchParams, received.searchParams, path)
+    );
   } catch {
     // A URL can't be parsed, or a path segment can't be decoded.
     return false;
@@ -18,25 +20,28 @@ function trimPath({ pathname }: URL): string {
   return pathname.replace(/\/$/, "");
 }
 
-function matchesPath(signed: string, seen: string): boolean {
-  if (signed === seen) return true;
+function matchesPath(signed: string, received: string): boolean {
+  if (signed === received) return true;
   // Supabase removes exactly this prefix. Without the function's name too, the path would be another function's.
-  if (signed.startsWith("/functions/v1/")) return signed === `/functions/v1${seen}`;
-  // `seen` starts with a slash, so only whole segments can be missing. The root would match every message.
-  return seen !== "" && signed.endsWith(seen);
+  if (signed.startsWith("/functions/v1/")) return signed === `/functions/v1${received}`;
+  // `received` starts with a slash, so only whole segments can be missing. The root would match every message.
+  return received !== "" && signed.endsWith(received);
 }
 
-function matchesQuery(signed: URLSearchParams, seen: URLSearchParams, path: string): boolean {
+function matchesQuery(signed: URLSearchParams, received: URLSearchParams, path: string): boolean {
   // A repeated parameter must keep its order, because `get` returns the first value.
   const isUnchanged = (name: string) =>
-    JSON.stringify(signed.getAll(name)) === JSON.stringify(seen.getAll(name));
+    JSON.stringify(signed.getAll(name)) === JSON.stringify(received.getAll(name));
   if (![...signed.keys()].every(isUnchanged)) return false;
   // A catch-all parameter arrives as either `slug=a/b` or `slug=a&slug=b`.
-  const added = [...new Set(seen.keys())]
+  const addedValues = [...new Set(received.keys())]
     .filter((name) => !signed.has(name))
-    .map((name) => seen.getAll(name).join("/"));
+    .map((name) => received.getAll(name).join("/"));
   // If a host copies a segment to the query without encoding it, a plus sign becomes a space.
-  return added.length === 0 || [path, path.replaceAll("+", " ")].some((one) => arePathParameters(added, one));
+  return (
+    addedValues.length === 0 ||
+    [path, path.replaceAll("+", " ")].some((candidate) => arePathParameters(addedValues, candidate))
+  );
 }
 
 /** The route's pattern is unknown, so a parameter can be any segment, or the rest of the path for a catch-all. */
@@ -46,11 +51,11 @@ function arePathParameters(values: readonly string[], path: string): boolean {
     .replace(/^\/api(?=\/|$)/, "")
     .split("/")
     .map(decodeURIComponent);
-  const unused = new Set(segments.keys());
+  const unusedIndexes = new Set(segments.keys());
   return values.every((value) => {
-    const start = [...unused].find(
-      (at) => segments[at] && (value === segments[at] || value === segments.slice(at).join("/")),
+    const start = [...unusedIndexes].find(
+      (index) => segments[index] && (value === segments[index] || value === segments.slice(index).join("/")),
     );
-    return start !== undefined && unused.delete(start);
+    return start !== undefined && unusedIndexes.delete(start);
   });
 }

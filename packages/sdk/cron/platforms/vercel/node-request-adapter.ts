@@ -31,7 +31,7 @@ export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequ
  * Resolves when the handler ends the response, and rejects if the handler destroys the response. Client disconnects are
  * ignored because the handler keeps running. Call this before calling the handler.
  */
-export function nodeEnded(res: NodeResponse): Promise<void> {
+export function waitForNodeEnd(res: NodeResponse): Promise<void> {
   const { end, destroy } = res;
   // Test mocks often lack these members. In that case, the handler is done when it returns.
   if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
@@ -49,11 +49,11 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
     };
     // Stop waiting if a stream or file is piped into a closed connection, because that stream will never end the
     // response.
-    void Promise.all([piped, nodeClosed(res)]).then(() => resolve());
+    void Promise.all([piped, waitForNodeClose(res)]).then(() => resolve());
   });
 }
 
-export function nodeClosed(res: NodeResponse): Promise<void> {
+export function waitForNodeClose(res: NodeResponse): Promise<void> {
   return new Promise((resolve) => (res.destroyed ? resolve() : res.once?.("close", resolve)));
 }
 

@@ -1,7 +1,7 @@
 import { invalid } from "../../../core/errors.ts";
 import { HOUR_MS, MINUTE_MS } from "../../../runs/validate.ts";
 import type { CronRunOptions } from "../../job/options.ts";
-import { parseStored, timesBetween } from "../../schedule/schedule.ts";
+import { parseStoredSchedule, timesBetween } from "../../schedule/schedule.ts";
 
 /** The `handleSchedule` argument in `@vercel/schedules`, and the payload of a schedule's queue message. */
 export interface VercelRun {
@@ -24,7 +24,7 @@ const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
  * Vercel's older cron jobs start at any time within the scheduled hour on the free plan, which allows one run a day.
  */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
-const AT_MOST_DAILY = /^(\d+) +\d+ /;
+const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
 
 /**
  * Identifies a Vercel schedule's run by its name and scheduled time, excluding the start delay. The execution ID
@@ -54,27 +54,27 @@ export function fromVercel(run: { readonly headers: Headers } | VercelRun): Know
   if (!("headers" in run)) return fromSchedule(run);
   const { headers } = run;
   const firedBy = headers.get("x-vercel-cron-schedule");
-  const scheduled = readSchedule(headers);
-  if (scheduled) return { ...fromSchedule(scheduled), ...(firedBy && { firedBy }) };
+  const scheduledRun = readSchedule(headers);
+  if (scheduledRun) return { ...fromSchedule(scheduledRun), ...(firedBy && { firedBy }) };
   return firedBy ? fromCronJob(firedBy) : {};
 }
 
 /** How late any of Vercel's schedulers may start a job with this expression. */
 export function findLongestDelayMs(expression = ""): number {
-  return AT_MOST_DAILY.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
+  return AT_MOST_DAILY_PATTERN.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
 }
 
 export function readScheduleName(headers: Headers): string | undefined {
   const name = headers.get("x-vercel-schedule-name");
-  return name ? qualify(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;
+  return name ? qualifyName(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;
 }
 
-function qualify(name: string, namespace = "default"): string {
+function qualifyName(name: string, namespace = "default"): string {
   return namespace === "default" ? name : `${namespace}/${name}`;
 }
 
 function readSchedule(headers: Headers): VercelRun | undefined {
-  const header = (what: string) => headers.get(`x-vercel-schedule-${what}`);
+  const header = (suffix: string) => headers.get(`x-vercel-schedule-${suffix}`);
   const [name, scheduledAt, namespace] = [header("name"), header("scheduled-at"), header("namespace")];
   if (!name || !scheduledAt) return undefined;
   return { name, scheduledAt, executionId: headers.get("ce-id") ?? "", ...(namespace && { namespace }) };
@@ -84,28 +84,28 @@ function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun):
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
     throw invalid("fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.");
-  const job = qualify(name, namespace);
+  const job = qualifyName(name, namespace);
   return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };
 }
 
 function fromCronJob(firedBy: string): Known {
   // Older cron jobs always run in UTC.
-  const known = { schedule: firedBy, firedBy, timeZone: "UTC" };
-  const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
+  const baseOptions = { schedule: firedBy, firedBy, timeZone: "UTC" };
+  const [, minute] = AT_MOST_DAILY_PATTERN.exec(firedBy) ?? [];
   // A daily job may start at any time in its scheduled hour, so `skewMs` allows a start before the scheduled minute.
   if (minute !== undefined)
-    return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
+    return { ...baseOptions, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
   // More frequent jobs start at any second of their scheduled minute. If the job may be due in two consecutive minutes,
   // set `skewMs` to 0. A start near the end of a minute probably belongs to that minute. It's less likely to be the
   // next minute's run, arriving at a machine whose clock is slow.
-  return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
+  return { ...baseOptions, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
 }
 
 function hasAdjacentMinutes(expression: string): boolean {
   const [minutes] = expression.split(" ");
-  const hourly = parseStored({ schedule: `${minutes} * * * *`, timeZone: null });
+  const hourlySchedule = parseStoredSchedule({ schedule: `${minutes} * * * *`, timeZone: null });
   // `cron.run` rejects invalid expressions.
-  if (!hourly) return false;
-  const times = timesBetween(hourly, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
+  if (!hourlySchedule) return false;
+  const times = timesBetween(hourlySchedule, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
   return times.some((time) => times.includes(time + MINUTE_MS));
 }

@@ -2,9 +2,9 @@ import { invalid } from "../../../core/errors.ts";
 import {
   type NodeRequest,
   type NodeResponse,
-  nodeClosed,
-  nodeEnded,
   toWebRequest,
+  waitForNodeClose,
+  waitForNodeEnd,
   writeResponse,
 } from "./node-request-adapter.ts";
 
@@ -34,12 +34,12 @@ export type RouteAnswer<Input> = [Input] extends [ReturningInput]
     ? undefined
     : Response;
 
-export interface Exchange {
+export interface RequestAdapter {
   readonly request: WebRequest;
   /** The status the handler set on the framework's response object. */
   status(): number | undefined;
   /** Whether the handler has started sending that response. */
-  hasAnswered(): boolean;
+  hasResponded(): boolean;
   /** Resolves when a `(req, res)` handler has responded, which may be after it returns. Call it before the handler. */
   ended(): Promise<void>;
   /** Resolves when a `(req, res)` handler's connection closes. */
@@ -49,7 +49,7 @@ export interface Exchange {
 }
 
 /** Properties these arguments might have. Each is checked before use. */
-interface Shapes {
+interface RouteArgumentFields {
   readonly headers?: unknown;
   readonly request?: unknown;
   readonly req?: { readonly raw?: unknown };
@@ -58,32 +58,35 @@ interface Shapes {
 }
 
 /** @throws HoldfastError `invalid-argument` if these aren't a route's arguments. */
-export function readExchange(maker: string, [first, second]: readonly unknown[]): Exchange {
-  const input = (first ?? {}) as Shapes;
-  if (isWebRequest(input)) return returning(input);
-  if (isWebRequest(input.request)) return returning(input.request);
-  if (isWebRequest(input.req)) return { ...returning(input.req), status: () => input.res?.status };
-  if (isWebRequest(input.req?.raw)) return returning(input.req.raw);
+export function createRequestAdapter(
+  apiName: string,
+  [firstArg, secondArg]: readonly unknown[],
+): RequestAdapter {
+  const input = (firstArg ?? {}) as RouteArgumentFields;
+  if (isWebRequest(input)) return createFetchAdapter(input);
+  if (isWebRequest(input.request)) return createFetchAdapter(input.request);
+  if (isWebRequest(input.req)) return { ...createFetchAdapter(input.req), status: () => input.res?.status };
+  if (isWebRequest(input.req?.raw)) return createFetchAdapter(input.req.raw);
   const { req, res } = input.node ?? {};
-  if (req && isNodeResponse(res)) return sharing(req, res);
-  if (input.headers && isNodeResponse(second))
+  if (req && isNodeResponse(res)) return createNodeAdapter(req, res);
+  if (input.headers && isNodeResponse(secondArg))
     return {
-      ...sharing(input as NodeRequest, second),
-      ended: () => nodeEnded(second),
-      closed: () => nodeClosed(second),
-      answer: (response) => writeResponse(response, second),
+      ...createNodeAdapter(input as NodeRequest, secondArg),
+      ended: () => waitForNodeEnd(secondArg),
+      closed: () => waitForNodeClose(secondArg),
+      answer: (response) => writeResponse(response, secondArg),
     };
   throw invalid(
-    `the ${maker} route was called without a request. It accepts a Request, Node's (req, res), or an event from ` +
+    `the ${apiName} route was called without a request. It accepts a Request, Node's (req, res), or an event from ` +
       "SvelteKit, Astro, Nuxt, or Hono. In other frameworks, call it with a Request and send the Response it returns.",
   );
 }
 
-function returning(request: WebRequest): Exchange {
+function createFetchAdapter(request: WebRequest): RequestAdapter {
   return {
     request,
     status: () => undefined,
-    hasAnswered: () => false,
+    hasResponded: () => false,
     ended: async () => {},
     closed: async () => {},
     answer: async (response) => response,
@@ -91,11 +94,11 @@ function returning(request: WebRequest): Exchange {
 }
 
 /** A route whose handler can also reach Node's response. */
-function sharing(req: NodeRequest, res: NodeResponse): Exchange {
+function createNodeAdapter(req: NodeRequest, res: NodeResponse): RequestAdapter {
   return {
-    ...returning(toWebRequest(req)),
+    ...createFetchAdapter(toWebRequest(req)),
     status: () => res.statusCode,
-    hasAnswered: () => res.headersSent,
+    hasResponded: () => res.headersSent,
   };
 }
 

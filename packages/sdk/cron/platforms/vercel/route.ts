@@ -1,10 +1,10 @@
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
 import type { JobName } from "../job-name.ts";
-import { awaitEnd } from "./await-response-end.ts";
+import { awaitResponseEnd } from "./await-response-end.ts";
 import { createDelivery } from "./delivery.ts";
-import { type RouteAnswer, type RouteInput, readExchange } from "./request-adapter.ts";
-import { watchNext } from "./track-next-callback.ts";
+import { createRequestAdapter, type RouteAnswer, type RouteInput } from "./request-adapter.ts";
+import { trackNextCallback } from "./track-next-callback.ts";
 
 /**
  * Creates a route for a Vercel schedule or cron job that runs your function once per scheduled time of each schedule
@@ -44,10 +44,13 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
   options: CronHandlerOptions = {},
 ): (input: Input, ...rest: Rest) => Promise<RouteAnswer<Input>> {
   const deliver = createDelivery("vercelCron", job, fn, options);
-  return async (...given) => {
-    const { args, exchange, checkResult } = watchNext(given, readExchange("vercelCron", given));
-    const answer = await deliver(exchange, args, async (run) => checkResult(await fn(run, ...args)));
-    return (exchange.hasAnswered() ? undefined : await exchange.answer(answer)) as RouteAnswer<Input>;
+  return async (...routeArgs) => {
+    const { args, exchange, checkResult } = trackNextCallback(
+      routeArgs,
+      createRequestAdapter("vercelCron", routeArgs),
+    );
+    const response = await deliver(exchange, args, async (run) => checkResult(await fn(run, ...args)));
+    return (exchange.hasResponded() ? undefined : await exchange.answer(response)) as RouteAnswer<Input>;
   };
 }
 
@@ -81,19 +84,22 @@ export function withVercelCron<
   options: CronHandlerOptions = {},
 ): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteAnswer<Input>> {
   const deliver = createDelivery("withVercelCron", job, handler, options);
-  return async (...given): Promise<Awaited<Result> | RouteAnswer<Input>> => {
-    const { args, exchange, passedOn, checkResult } = watchNext(given, readExchange("withVercelCron", given));
+  return async (...routeArgs): Promise<Awaited<Result> | RouteAnswer<Input>> => {
+    const { args, exchange, errorForwarded, checkResult } = trackNextCallback(
+      routeArgs,
+      createRequestAdapter("withVercelCron", routeArgs),
+    );
     let latestCall: Promise<Result> | undefined;
-    const answer = await deliver(exchange, args, async (run) => {
-      const ended = exchange.ended();
+    const response = await deliver(exchange, args, async (run) => {
+      const responseEnded = exchange.ended();
       // If the handler throws, `ended` is never awaited, so prevent an unhandled rejection.
-      ended.catch(() => {});
+      responseEnded.catch(() => {});
       latestCall = (async () => handler(...args))();
       const result = await latestCall;
-      await awaitEnd(Promise.race([ended, passedOn]), exchange, run);
+      await awaitResponseEnd(Promise.race([responseEnded, errorForwarded]), exchange, run);
       return checkResult(result);
     });
     if (latestCall) return await latestCall;
-    return (await exchange.answer(answer)) as RouteAnswer<Input>;
+    return (await exchange.answer(response)) as RouteAnswer<Input>;
   };
 }

@@ -1,19 +1,19 @@
-import type { Exchange } from "./request-adapter.ts";
+import type { RequestAdapter } from "./request-adapter.ts";
 
 /** Express treats any other truthy value as an error. */
-const NO_ERRORS: readonly unknown[] = ["route", "router"];
+const SKIP_SIGNALS: readonly unknown[] = ["route", "router"];
 
-type Next = (...passed: unknown[]) => unknown;
+type Next = (...nextArgs: unknown[]) => unknown;
 
-interface Watched<Args> {
+interface NextTracker<Args> {
   readonly args: Args;
   /**
-   * Its `hasAnswered` also returns true once `next` receives an error, because the app's error handler then sends the
+   * Its `hasResponded` also returns true once `next` receives an error, because the app's error handler then sends the
    * response.
    */
-  readonly exchange: Exchange;
+  readonly exchange: RequestAdapter;
   /** Resolves when the handler passes an error to `next`. */
-  readonly passedOn: Promise<void>;
+  readonly errorForwarded: Promise<void>;
   checkResult<T>(result: T): T;
 }
 
@@ -21,32 +21,35 @@ interface Watched<Args> {
  * Detects errors passed to Express's `next`. The response doesn't reveal them: the app's error handler can choose any
  * status, and if the response has already started, Express closes the connection without ending it.
  */
-export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchange): Watched<Args> {
-  const args = [...given] as Args;
-  const [request, , next] = given as unknown[] as [{ next?: unknown }, unknown, unknown];
+export function trackNextCallback<Args extends unknown[]>(
+  routeArgs: Args,
+  exchange: RequestAdapter,
+): NextTracker<Args> {
+  const args = [...routeArgs] as Args;
+  const [request, , next] = routeArgs as unknown[] as [{ next?: unknown }, unknown, unknown];
   let error: unknown;
-  const passedOn = new Promise<void>((resolve) => {
+  const errorForwarded = new Promise<void>((resolve) => {
     if (typeof next !== "function") return;
-    const ofRequest = request.next;
-    const watch =
-      (passOn: Next): Next =>
-      (...passed) => {
-        if (passed[0] && !NO_ERRORS.includes(passed[0])) {
-          error ??= passed[0];
+    const requestNext = request.next;
+    const wrapNext =
+      (originalNext: Next): Next =>
+      (...nextArgs) => {
+        if (nextArgs[0] && !SKIP_SIGNALS.includes(nextArgs[0])) {
+          error ??= nextArgs[0];
           resolve();
         }
         // The handler moved on to later routes. Stop watching `request.next`, because their errors aren't the job's.
-        else if (typeof ofRequest === "function") request.next = ofRequest;
-        return passOn(...passed);
+        else if (typeof requestNext === "function") request.next = requestNext;
+        return originalNext(...nextArgs);
       };
-    args[2] = watch(next as Next);
+    args[2] = wrapNext(next as Next);
     // `res.sendFile` and `res.render` pass their errors to `request.next`.
-    if (typeof ofRequest === "function") request.next = watch(ofRequest as Next);
+    if (typeof requestNext === "function") request.next = wrapNext(requestNext as Next);
   });
   return {
     args,
-    exchange: { ...exchange, hasAnswered: () => error !== undefined || exchange.hasAnswered() },
-    passedOn,
+    exchange: { ...exchange, hasResponded: () => error !== undefined || exchange.hasResponded() },
+    errorForwarded,
     checkResult(result) {
       if (error !== undefined) throw error;
       // h3, and so Nuxt, treats a returned error like a thrown one.

@@ -1,5 +1,5 @@
 import { withResolvers } from "../../../runs/with-resolvers.ts";
-import { type Bytes, discardRest } from "../../bodies.ts";
+import { type Bytes, drainBody } from "../../bodies.ts";
 
 // The end of a response's body shows that the code producing it has finished. A canceled body doesn't show that,
 // because Hono's stream callbacks keep running after a cancel. So unwanted bodies are drained instead of canceled.
@@ -10,17 +10,17 @@ type Body = ReadableStream<Bytes>;
 export type BodyEnd = "ended" | "cancelled" | "unknown";
 
 /** A body has one reader, but both middlewares may wait for its end. */
-const ends = new WeakMap<Body, Promise<BodyEnd>>();
+const bodyEnds = new WeakMap<Body, Promise<BodyEnd>>();
 
 /** Call this before reading a body. The returned function reports the body's end to `discardBody`. */
 export function trackEnd(body: Body): (end: BodyEnd) => void {
   const end = withResolvers<BodyEnd>();
-  ends.set(body, end.promise);
+  bodyEnds.set(body, end.promise);
   return end.resolve;
 }
 
 /** Returns a pass-through stream to read instead, so `discardBody` can tell when the body ends. */
-export function watchEnd(body: Body): Body {
+export function withEndTracking(body: Body): Body {
   const reader = body.getReader();
   const reportEnd = trackEnd(body);
   let isCancelled = false;
@@ -43,16 +43,16 @@ export function watchEnd(body: Body): Body {
   });
 }
 
-export function isTaken({ body, bodyUsed }: Response): boolean {
+export function isBodyInUse({ body, bodyUsed }: Response): boolean {
   return bodyUsed || body?.locked === true;
 }
 
-/** Waits for a body to end, draining it unless it's taken. Cancels it when `lost` aborts. Never rejects. */
-export async function discardBody(response: Response | undefined, lost: AbortSignal): Promise<BodyEnd> {
+/** Waits for a body to end, draining it unless it's taken. Cancels it when `lostSignal` aborts. Never rejects. */
+export async function discardBody(response: Response | undefined, lostSignal: AbortSignal): Promise<BodyEnd> {
   const body = response && findBody(response);
   if (!response || !body) return "ended";
-  if (!isTaken(response)) await discardRest(watchEnd(body).getReader(), lost);
-  return ends.get(body) ?? "unknown";
+  if (!isBodyInUse(response)) await drainBody(withEndTracking(body).getReader(), lostSignal);
+  return bodyEnds.get(body) ?? "unknown";
 }
 
 /** @hono/node-server throws for an invalid response, such as a 204 with a body, only when the body is accessed. */

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { ENCODING_HEADERS } from "../../../core/calls/fetched-body.ts";
-import { isTaken } from "./body-end.ts";
+import { isBodyInUse } from "./body-end.ts";
 
 /**
  * Called before a response becomes `c.res` and Hono merges in the previous response's headers. Can return a
@@ -16,19 +16,20 @@ const listeners = new WeakMap<Context, Set<Listener>>();
  * @returns a function that removes the listener.
  */
 export function onResponse(c: Context, listener: Listener): () => void {
-  const all = listeners.get(c) ?? watchResponses(c);
-  all.add(listener);
-  return () => all.delete(listener);
+  const contextListeners = listeners.get(c) ?? interceptResponseSetter(c);
+  contextListeners.add(listener);
+  return () => contextListeners.delete(listener);
 }
 
-function watchResponses(c: Context): Set<Listener> {
-  const all = new Set<Listener>();
+function interceptResponseSetter(c: Context): Set<Listener> {
+  const contextListeners = new Set<Listener>();
   const prototype: object = Object.getPrototypeOf(c);
   Object.defineProperty(c, "res", {
     get: () => Reflect.get(prototype, "res", c),
-    set(given: Response | undefined) {
-      let response = given;
-      if (response) for (const listener of [...all].reverse()) response = listener(response) ?? response;
+    set(assigned: Response | undefined) {
+      let response = assigned;
+      if (response)
+        for (const listener of [...contextListeners].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
       // Read the body now to make @hono/node-server build the response. It does that lazily on the first read, and
       // would throw if the response had been sent by then.
@@ -36,20 +37,20 @@ function watchResponses(c: Context): Set<Listener> {
     },
     configurable: true,
   });
-  listeners.set(c, all);
-  return all;
+  listeners.set(c, contextListeners);
+  return contextListeners;
 }
 
 /**
  * Calls `listener` when each part of an `every()` step starts. This works because `every()` resets `routeIndex` to the
  * step's index for each part. Replaces the previous listener.
  */
-export function onPartOfStep({ req }: Context, listener: () => void): void {
-  const ofStep = req.routeIndex;
-  let current = ofStep;
+export function onSubstepStart({ req }: Context, listener: () => void): void {
+  const stepIndex = req.routeIndex;
+  let current = stepIndex;
   function set(index: number): void {
     current = index;
-    if (index === ofStep) listener();
+    if (index === stepIndex) listener();
   }
   Object.defineProperty(req, "routeIndex", { get: () => current, set, configurable: true });
 }
@@ -59,7 +60,7 @@ export function onPartOfStep({ req }: Context, listener: () => void): void {
  * `c.res` and may still send it instead of the timeout's response.
  */
 export function copyErrorResponse(response: Response): Response {
-  if (isTaken(response)) return response;
+  if (isBodyInUse(response)) return response;
   const copy = response.clone();
   // The copy might never be read, so clone it and drain that clone. Canceling one branch of a cloned body would
   // otherwise block until the other branch was read.

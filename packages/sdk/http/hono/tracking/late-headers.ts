@@ -1,114 +1,114 @@
 import type { Context, Next } from "hono";
-import { isTaken } from "./body-end.ts";
+import { isBodyInUse } from "./body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
-import { followStatusCalls, readOwnStatus, useUpStatus } from "./late-status.ts";
+import { consumeStatus, readStepStatus, trackStatusCalls } from "./late-status.ts";
 
 // After a timeout, the handler shares its context with the response sent to the client. Builders such as `c.json()`
 // copy that response's headers, so the handler's response would inherit the timeout's content type, encoding, or
 // Retry-After. To prevent this, builders use a separate context while a step is still running after a timeout.
 
-const BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
+const RESPONSE_BUILDERS = ["newResponse", "body", "text", "json", "html"] as const;
 /** Headers specific to one response. Others, such as CORS headers, apply to any response to the request. */
-const OF_ONE_RESPONSE = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link|location)$/;
+const PER_RESPONSE_HEADERS = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link|location)$/;
 
 type Builder = (...args: unknown[]) => Response | Promise<Response>;
 type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
 
-interface Work {
+interface HeaderState {
   /** True while a running step hasn't called `next` yet, and while `onError` is handling that step's error. */
-  isGoingOn: boolean;
+  isStepRunning: boolean;
   /** Headers set before any response. */
-  early: Headers;
+  earlyHeaders: Headers;
   /** `c.header()` calls since the latest response. */
   readonly lateCalls: HeaderArgs[];
 }
 
-const works = new WeakMap<Context, Work>();
+const headerStates = new WeakMap<Context, HeaderState>();
 
 /** Avoids reading `c.res`, which would create a response and change how Hono merges headers. */
 export function readHeaders(c: Context): Headers {
   return new Headers(c.newResponse(null, 200).headers);
 }
 
-export async function runWithOwnHeaders(
+export async function runWithIsolatedHeaders(
   c: Context,
   run: (next: Next) => unknown,
   next: Next,
 ): Promise<unknown> {
-  const work = separateHeaders(c);
-  let hasPassedOn = false;
-  if (!c.finalized) work.early = readHeaders(c);
-  work.isGoingOn = true;
+  const state = isolateHeaders(c);
+  let hasCalledNext = false;
+  if (!c.finalized) state.earlyHeaders = readHeaders(c);
+  state.isStepRunning = true;
   try {
     const result = await run(() => {
-      hasPassedOn = true;
-      work.isGoingOn = false;
+      hasCalledNext = true;
+      state.isStepRunning = false;
       return next();
     });
-    if (!hasPassedOn) work.isGoingOn = false;
+    if (!hasCalledNext) state.isStepRunning = false;
     return result;
   } catch (error) {
-    if (hasPassedOn) throw error;
-    const stop = onResponse(c, () => {
-      work.isGoingOn = false;
-      stop();
+    if (hasCalledNext) throw error;
+    const unsubscribe = onResponse(c, () => {
+      state.isStepRunning = false;
+      unsubscribe();
     });
     throw error;
   }
 }
 
 /** Call before any steps run. */
-export function separateHeaders(c: Context): Work {
-  const known = works.get(c);
-  if (known) return known;
-  const work: Work = { isGoingOn: false, early: readHeaders(c), lateCalls: [] };
-  works.set(c, work);
-  followHeaderCalls(c, work);
-  followStatusCalls(c);
-  replaceBuilders(c, work);
-  return work;
+export function isolateHeaders(c: Context): HeaderState {
+  const existing = headerStates.get(c);
+  if (existing) return existing;
+  const state: HeaderState = { isStepRunning: false, earlyHeaders: readHeaders(c), lateCalls: [] };
+  headerStates.set(c, state);
+  trackHeaderCalls(c, state);
+  trackStatusCalls(c);
+  replaceBuilders(c, state);
+  return state;
 }
 
-function followHeaderCalls(c: Context, work: Work): void {
+function trackHeaderCalls(c: Context, state: HeaderState): void {
   const { header, error: errorBefore } = c;
   replaceMethod(c, "header", (...args: HeaderArgs) => {
     const isLate = c.finalized || c.error !== errorBefore;
-    if (isLate) work.lateCalls.push(args);
-    else setHeader(work.early, ...args);
+    if (isLate) state.lateCalls.push(args);
+    else setHeader(state.earlyHeaders, ...args);
     // `c.header()` would copy the response, and copying throws while the response is being sent. In Hono 4.13.0 and
     // earlier, it also throws afterward.
-    if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
+    if (c.finalized && isBodyInUse(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });
   // Forget the calls that belong to this response. Wait a microtask first, because middleware that replaces the
   // response, such as compression, may set its headers immediately afterward.
-  onResponse(c, () => queueMicrotask(() => work.lateCalls.splice(0)));
+  onResponse(c, () => queueMicrotask(() => state.lateCalls.splice(0)));
 }
 
-function replaceBuilders(c: Context, work: Work): void {
+function replaceBuilders(c: Context, state: HeaderState): void {
   const newResponse = c.newResponse as (body: null) => Response;
   /** Maps each separately built response to the status it would have on the shared context. */
-  const builtApart = new WeakMap<Response, number>();
-  for (const name of BUILDERS) {
+  const sharedStatuses = new WeakMap<Response, number>();
+  for (const name of RESPONSE_BUILDERS) {
     const build = c[name] as Builder;
     replaceMethod(c, name, (...args: unknown[]) => {
-      if (!(c.finalized && work.isGoingOn)) return build(...args);
-      const shared = newResponse(null);
-      function note(response: Response): Response {
-        builtApart.set(response, statusIn(args[1]) ?? shared.status);
+      if (!(c.finalized && state.isStepRunning)) return build(...args);
+      const sharedResponse = newResponse(null);
+      function recordBuilt(response: Response): Response {
+        sharedStatuses.set(response, statusFromInit(args[1]) ?? sharedResponse.status);
         // This may never become `c.res`, because Hono drops a second timeout's response.
-        useUpStatus(c, response);
+        consumeStatus(c, response);
         return response;
       }
-      const built = (createOwnContext(c, shared, work)[name] as Builder)(...args);
-      return built instanceof Promise ? built.then(note) : note(built);
+      const builtResponse = (createIsolatedContext(c, sharedResponse, state)[name] as Builder)(...args);
+      return builtResponse instanceof Promise ? builtResponse.then(recordBuilt) : recordBuilt(builtResponse);
     });
   }
   // Other middleware may also call a builder while the separate context is in use. If that middleware's response
   // replaces `c.res`, give the response the status and content type that it would have had on the shared context. Hono
   // doesn't merge the content type itself.
   onResponse(c, (response) => {
-    const status = builtApart.get(response);
+    const status = sharedStatuses.get(response);
     if (status === undefined || !c.finalized) return response;
     const type = c.res.headers.get("content-type");
     if (type !== null && !response.headers.has("content-type")) response.headers.set("content-type", type);
@@ -118,21 +118,25 @@ function replaceBuilders(c: Context, work: Work): void {
 }
 
 /** @param init - A builder's second argument. */
-function statusIn(init: unknown): number | undefined {
+function statusFromInit(init: unknown): number | undefined {
   return typeof init === "number" ? init : (init as ResponseInit | undefined)?.status;
 }
 
-/** @param shared - An empty response with the shared context's headers. */
-function createOwnContext(c: Context, shared: Response, { early, lateCalls }: Work): Context {
-  const own = new Headers(early);
-  for (const args of lateCalls) setHeader(own, ...args);
+/** @param sharedResponse - An empty response with the shared context's headers. */
+function createIsolatedContext(
+  c: Context,
+  sharedResponse: Response,
+  { earlyHeaders, lateCalls }: HeaderState,
+): Context {
+  const stepHeaders = new Headers(earlyHeaders);
+  for (const args of lateCalls) setHeader(stepHeaders, ...args);
   const headers = [
-    ...[...shared.headers].filter(([name]) => !OF_ONE_RESPONSE.test(name)),
-    ...[...own].filter(([name]) => OF_ONE_RESPONSE.test(name)),
+    ...[...sharedResponse.headers].filter(([name]) => !PER_RESPONSE_HEADERS.test(name)),
+    ...[...stepHeaders].filter(([name]) => PER_RESPONSE_HEADERS.test(name)),
   ];
   // The app may use a different copy of Hono.
   const context = new (c.constructor as new (request: Request) => Context)(c.req.raw);
-  context.status(readOwnStatus(c) as 200);
+  context.status(readStepStatus(c) as 200);
   context.res = new Response(null, { headers });
   return context;
 }

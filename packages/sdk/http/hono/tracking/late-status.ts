@@ -11,31 +11,34 @@ interface StatusCall {
 }
 
 /** `c.status()` calls not yet consumed by a response. */
-const openCalls = new WeakMap<Context, readonly StatusCall[]>();
+const pendingStatusCalls = new WeakMap<Context, readonly StatusCall[]>();
 
 /** Call once, before any steps run. */
-export function followStatusCalls(c: Context): void {
+export function trackStatusCalls(c: Context): void {
   const setStatus = c.status;
-  function noteCall(status: number): void {
-    openCalls.set(c, [...(openCalls.get(c) ?? []), { status, isForError: hasErrorWithoutResponse(c) }]);
+  function recordCall(status: number): void {
+    pendingStatusCalls.set(c, [
+      ...(pendingStatusCalls.get(c) ?? []),
+      { status, isForError: hasErrorWithoutResponse(c) },
+    ]);
   }
-  noteCall(c.newResponse(null).status);
+  recordCall(c.newResponse(null).status);
   replaceMethod(c, "status", (status: 200) => {
-    noteCall(status);
+    recordCall(status);
     setStatus(status);
   });
-  onResponse(c, (response) => useUpStatus(c, response));
+  onResponse(c, (response) => consumeStatus(c, response));
 }
 
 /** Prevents a failure status from leaking into a later response. */
-export function useUpStatus(c: Context, { status }: Response): void {
-  const isUsedUp = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
-  openCalls.set(c, openCalls.get(c)?.filter((call) => !isUsedUp(call)) ?? []);
+export function consumeStatus(c: Context, { status }: Response): void {
+  const isConsumed = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
+  pendingStatusCalls.set(c, pendingStatusCalls.get(c)?.filter((call) => !isConsumed(call)) ?? []);
 }
 
 /** The default status a step would get if there had been no other response. */
-export function readOwnStatus(c: Context): number {
-  return openCalls.get(c)?.at(-1)?.status ?? 200;
+export function readStepStatus(c: Context): number {
+  return pendingStatusCalls.get(c)?.at(-1)?.status ?? 200;
 }
 
 export function hasErrorWithoutResponse(c: Context): boolean {

@@ -7,25 +7,25 @@ import { recordMountedResponse, type StepRun } from "./step-run.ts";
 // response. To capture it, this module passes the wrapper a view of the context. The view appears to have no response
 // until the step sets one or calls `next`.
 
-const viewed = new WeakMap<object, Context>();
+const contextsByView = new WeakMap<object, Context>();
 
-export function realContext<C extends object>(c: C): C {
-  return (viewed.get(c) as C | undefined) ?? c;
+export function unwrapContext<C extends object>(c: C): C {
+  return (contextsByView.get(c) as C | undefined) ?? c;
 }
 
-export async function runMounted(
+export async function runMountedStep(
   c: Context,
   wrapper: (c: Context, next: Next) => unknown,
   next: Next,
   run: StepRun,
 ): Promise<unknown> {
-  let hasPassedOn = false;
+  let hasCalledNext = false;
   let isOwnResponse = false;
-  const isOvertaken = () => c.finalized && !isOwnResponse && !hasPassedOn;
-  const lateResponse = () => (run.isLate && isOvertaken() ? run.response : undefined);
+  const isPreempted = () => c.finalized && !isOwnResponse && !hasCalledNext;
+  const lateResponse = () => (run.isLate && isPreempted() ? run.response : undefined);
 
   function respond(response: Response): void {
-    run.isLate = isOvertaken();
+    run.isLate = isPreempted();
     recordMountedResponse(c, run, response);
     if (!run.isLate) {
       c.res = response;
@@ -40,29 +40,29 @@ export async function runMounted(
 
   const view = new Proxy(c, {
     get(_, key) {
-      if (key === "finalized" && isOvertaken()) return lateResponse() !== undefined;
+      if (key === "finalized" && isPreempted()) return lateResponse() !== undefined;
       return (key === "res" && lateResponse()) || Reflect.get(c, key);
     },
     set(_, key, value) {
       if (key === "error") run.thrown = { error: value };
       // `c.res = undefined` sets `c.finalized`. Record that this step did it, or it would look like another step
       // responded.
-      if (key === "res" && !value && !isOvertaken()) isOwnResponse = true;
+      if (key === "res" && !value && !isPreempted()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);
       return true;
     },
   });
-  viewed.set(view, c);
-  const stop = onResponse(c, () => {
+  contextsByView.set(view, c);
+  const unsubscribe = onResponse(c, () => {
     isOwnResponse = false;
   });
   try {
     return await wrapper(view, () => {
-      hasPassedOn = true;
+      hasCalledNext = true;
       return next();
     });
   } finally {
-    stop();
+    unsubscribe();
   }
 }

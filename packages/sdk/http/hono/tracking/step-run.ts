@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { copyErrorResponse, onPartOfStep, onResponse } from "./context-writes.ts";
+import { copyErrorResponse, onResponse, onSubstepStart } from "./context-writes.ts";
 import { readHeaders } from "./late-headers.ts";
 import { hasErrorWithoutResponse } from "./late-status.ts";
 
@@ -20,14 +20,14 @@ export interface StepRun extends Step {
   /** The step's response, or the `onError` response for its error. */
   response?: Response | undefined;
   /** Status and headers of a failure the step itself reported. Copied because other steps may modify the response. */
-  failure?: Head | undefined;
+  failure?: ResponseHead | undefined;
 }
 
-export type Head = Pick<Response, "status" | "headers">;
+export type ResponseHead = Pick<Response, "status" | "headers">;
 
-export function beginRun(c: Context, step: Step): StepRun {
+export function beginStepRun(c: Context, step: Step): StepRun {
   const run = { ...step, isCombined: false, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
-  onPartOfStep(c, () => {
+  onSubstepStart(c, () => {
     run.isCombined = step.isLast;
   });
   return run;
@@ -60,11 +60,11 @@ export function recordError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
   recordFailure(c, run, describeError(error, readHeaders(c)));
-  const stop = onResponse(c, (given) => {
-    stop();
+  const unsubscribe = onResponse(c, (response) => {
+    unsubscribe();
     // Hono 5 wraps thrown values that aren't Errors.
     if (c.error !== error && c.error?.cause !== error) return;
-    run.response = run.isLate ? copyErrorResponse(given) : given;
+    run.response = run.isLate ? copyErrorResponse(response) : response;
   });
 }
 
@@ -79,7 +79,7 @@ export function recordResponse(
   recordFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
 }
 
-function recordFailure(c: Context, run: StepRun, { status, headers }: Head): void {
+function recordFailure(c: Context, run: StepRun, { status, headers }: ResponseHead): void {
   run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
   // Drop Retry-After if it may have been inherited, either from before this step or from a response produced while it
   // ran.
@@ -90,10 +90,10 @@ function recordFailure(c: Context, run: StepRun, { status, headers }: Head): voi
  * Only an `HTTPException` counts as the step's own response. Any other error becomes a 500 without headers, because a
  * Retry-After set before the error may have been meant for a 202.
  */
-function describeError(error: unknown, headers = new Headers()): Head {
+function describeError(error: unknown, headers = new Headers()): ResponseHead {
   if (!isHttpException(error)) return { status: 500, headers: new Headers() };
   // `getResponse()` throws if `onError` already consumed the `res` body.
-  const response: Partial<Head> = error.res
+  const response: Partial<ResponseHead> = error.res
     ? { status: error.status, headers: error.res.headers }
     : error.getResponse();
   for (const [name, value] of response.headers ?? []) headers.set(name, value);
@@ -101,8 +101,8 @@ function describeError(error: unknown, headers = new Headers()): Head {
 }
 
 /** Also compares bodies, because Hono reuses the body when it copies a response to add headers. */
-export function isSameResponse(one: Response, other: Response): boolean {
-  return one === other || (one.body !== null && one.body === other.body);
+export function isSameResponse(a: Response, b: Response): boolean {
+  return a === b || (a.body !== null && a.body === b.body);
 }
 
 function hasRetryAfter(c: Context): boolean {

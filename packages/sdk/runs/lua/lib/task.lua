@@ -15,7 +15,7 @@ local Task = {}
 local TASK_SPARE_MS = 60000
 
 -- How long a result that isn't retained stays available to waiting calls.
-local SHARED_FOR_MS = 60000
+local SHARED_RESULT_TTL_MS = 60000
 
 -- `idle` means the task isn't running and has no outcome in effect: its only attempt was withdrawn, it was
 -- reopened, or its result isn't retained.
@@ -227,7 +227,7 @@ function Task.record_outcome(task, outcome)
   -- `shared_attempt` so that this outcome isn't treated as the previous attempt's shared result.
   if task.shared_attempt == outcome.attempts then changes.shared_attempt = 0 end
   if outcome.keep_ms == 0 then
-    ttl_ms = SHARED_FOR_MS
+    ttl_ms = SHARED_RESULT_TTL_MS
     changes.state = 'idle'
     changes.shared_attempt = outcome.attempts
     changes.shared_types = outcome.result_types

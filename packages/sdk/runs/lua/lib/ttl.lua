@@ -6,7 +6,7 @@ local Reply = require('locks.reply')
 local Ttl = {}
 
 -- Extra time added to the TTL that a key needs, so that scripts don't have to extend the TTL on every call.
-Ttl.SPARE_MS = 900000
+Ttl.RETENTION_MARGIN_MS = 900000
 
 -- What PTTL returns for a missing key.
 local NO_SUCH_KEY = -2
@@ -45,7 +45,7 @@ end
 function Ttl.ensure(key, dump, ttl_ms)
   local remaining_ms = redis.call('PTTL', key)
   if remaining_ms >= ttl_ms then return remaining_ms end
-  local longer_ms = ttl_ms + Ttl.SPARE_MS
+  local longer_ms = ttl_ms + Ttl.RETENTION_MARGIN_MS
   if remaining_ms == NO_SUCH_KEY then
     Ttl.create(key, dump, longer_ms)
   else

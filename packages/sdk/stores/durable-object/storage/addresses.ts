@@ -12,8 +12,8 @@ import { digest } from "../digest.ts";
 // Values with colliding hashes also share a record, which is harmless. Addresses double as list cursors.
 
 /** Maximum rows per record, starting at its address. */
-export const MAX_PARTS = 1000;
-const HASHES = 1e12;
+export const MAX_ROWS_PER_RECORD = 1000;
+const HASH_RANGE = 1e12;
 const SECTION_SIZE = 1e15;
 
 /** Each list operation reads only one section. */
@@ -32,8 +32,8 @@ export function addressOf(table: TableName, key: string): number {
   // Store a `once` task in the same record as its lock. The task changes when the lock is acquired and released, so one
   // write covers both.
   const name = table === "tasks" ? taskLock(parseTaskKey(key)) : key;
-  const hash = Number.parseInt(digest(name).slice(0, 12), 16) % HASHES;
-  return sectionOf(table).start + hash * MAX_PARTS;
+  const hash = Number.parseInt(digest(name).slice(0, 12), 16) % HASH_RANGE;
+  return sectionOf(table).start + hash * MAX_ROWS_PER_RECORD;
 }
 
 /** `end` is exclusive. */

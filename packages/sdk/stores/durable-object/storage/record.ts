@@ -1,8 +1,8 @@
-import { writtenByNewerVersion } from "../../../core/commands/script-caller.ts";
+import { newerVersionError } from "../../../core/commands/script-caller.ts";
 import { HOUR_MS } from "../../../runs/validate.ts";
 import type { TableName } from "../../memory/database/database.ts";
-import type { Expiring } from "../../memory/database/table.ts";
-import { type Lock, withLifetime } from "../../memory/lock/lock.ts";
+import type { ExpiringValue } from "../../memory/database/table.ts";
+import { type Lock, withComputedExpiry } from "../../memory/lock/lock.ts";
 import { decode, encode } from "../json.ts";
 import type { Storage } from "../platform.ts";
 import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./rows.ts";
@@ -11,15 +11,15 @@ import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./ro
  * How long a record outlives the timestamp in its last fencing token. An object may restart on a machine whose clock is
  * behind, and the next token must still be greater.
  */
-const FENCE_KEPT_MS = HOUR_MS;
+const FENCE_RETENTION_MS = HOUR_MS;
 
 export interface Entry {
   readonly table: TableName;
   readonly key: string;
-  readonly value: Expiring;
+  readonly value: ExpiringValue;
 }
 
-interface Contents {
+interface RecordContents {
   /** The highest fencing token of this record's locks, including deleted ones. */
   fence: number;
   entries: Entry[];
@@ -31,13 +31,13 @@ export class OpenRecord {
   readonly #address: number;
   readonly #now: number;
   readonly #stored: StoredRecord | undefined;
-  readonly #contents: Contents;
+  readonly #contents: RecordContents;
 
   /** @throws HoldfastError `refused`, naming `subject`, if a newer version wrote the record. */
   constructor(storage: Storage, address: number, now: number, subject: string) {
     const stored = readRecord(storage, address);
-    if (stored && stored.version > FORMAT_VERSION) throw writtenByNewerVersion(subject);
-    const { fence, entries } = stored ? (decode(stored.text) as Contents) : emptyContents();
+    if (stored && stored.version > FORMAT_VERSION) throw newerVersionError(subject);
+    const { fence, entries } = stored ? (decode(stored.text) as RecordContents) : emptyContents();
     this.#storage = storage;
     this.#address = address;
     this.#now = now;
@@ -45,7 +45,7 @@ export class OpenRecord {
     this.#contents = {
       fence,
       entries: entries.map((entry) =>
-        isLock(entry) ? { ...entry, value: withLifetime(entry.value) } : entry,
+        isLock(entry) ? { ...entry, value: withComputedExpiry(entry.value) } : entry,
       ),
     };
   }
@@ -58,16 +58,16 @@ export class OpenRecord {
     return this.#contents.entries.filter(({ value }) => value.keptUntil >= this.#now);
   }
 
-  get(table: TableName, key: string): Expiring | undefined {
+  get(table: TableName, key: string): ExpiringValue | undefined {
     return this.entries().find((entry) => entry.table === table && entry.key === key)?.value;
   }
 
   /** `undefined` deletes the value. */
-  set(table: TableName, key: string, value: Expiring | undefined): void {
+  set(table: TableName, key: string, value: ExpiringValue | undefined): void {
     const { entries } = this.#contents;
-    const found = entries.findIndex((entry) => entry.table === table && entry.key === key);
+    const index = entries.findIndex((entry) => entry.table === table && entry.key === key);
     // Keep the entry's position so that setting an identical value isn't seen as a change.
-    entries.splice(found < 0 ? entries.length : found, 1, ...(value ? [{ table, key, value }] : []));
+    entries.splice(index < 0 ? entries.length : index, 1, ...(value ? [{ table, key, value }] : []));
   }
 
   /**
@@ -78,8 +78,8 @@ export class OpenRecord {
     if (encode(this.#contents) === (this.#stored?.text ?? encode(emptyContents()))) return false;
     const entries = this.entries();
     const fence = Math.max(this.fence, ...entries.filter(isLock).map(({ value }) => value.fence));
-    const fenceUntil = Math.floor(fence / 1000) + FENCE_KEPT_MS;
-    const keptUntil = Math.max(fenceUntil, ...entries.map(({ value }) => value.keptUntil));
+    const fenceExpiresAt = Math.floor(fence / 1000) + FENCE_RETENTION_MS;
+    const keptUntil = Math.max(fenceExpiresAt, ...entries.map(({ value }) => value.keptUntil));
     writeRecord(
       this.#storage,
       this.#address,
@@ -91,7 +91,7 @@ export class OpenRecord {
   }
 }
 
-function emptyContents(): Contents {
+function emptyContents(): RecordContents {
   return { fence: 0, entries: [] };
 }
 

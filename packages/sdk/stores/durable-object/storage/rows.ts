@@ -1,5 +1,5 @@
 import type { Storage } from "../platform.ts";
-import { MAX_PARTS, sectionOf } from "./addresses.ts";
+import { MAX_ROWS_PER_RECORD, sectionOf } from "./addresses.ts";
 
 // An object's only SQL table. Each record is a string at an address, split across rows as needed.
 
@@ -11,7 +11,7 @@ import { MAX_PARTS, sectionOf } from "./addresses.ts";
 export const FORMAT_VERSION = 1;
 
 /** A row holds 2 MB, and a UTF-16 unit takes up to 3 bytes. */
-const PART_LENGTH = 600_000;
+const MAX_PART_LENGTH = 600_000;
 
 export interface StoredRecord {
   readonly version: number;
@@ -42,7 +42,7 @@ export function readRecord(storage: Storage, address: number): StoredRecord | un
     storage,
     "SELECT version, text FROM holdfast WHERE id >= ? AND id < ? ORDER BY id",
     address,
-    address + MAX_PARTS,
+    address + MAX_ROWS_PER_RECORD,
   );
   const [first] = rows;
   return first && { version: first.version, text: rows.map(({ text }) => text).join(""), parts: rows.length };
@@ -53,13 +53,20 @@ export function writeRecord(
   address: number,
   text: string,
   keptUntil: number,
-  oldParts: number,
+  oldPartCount: number,
 ): void {
-  const parts = split(text);
-  const until = Number.isFinite(keptUntil) ? keptUntil : null;
+  const parts = splitIntoParts(text);
+  const expiresAt = Number.isFinite(keptUntil) ? keptUntil : null;
   for (const [index, part] of parts.entries())
-    query(storage, "REPLACE INTO holdfast VALUES (?, ?, ?, ?)", address + index, FORMAT_VERSION, until, part);
-  if (oldParts > parts.length) deleteRecord(storage, address, parts.length);
+    query(
+      storage,
+      "REPLACE INTO holdfast VALUES (?, ?, ?, ?)",
+      address + index,
+      FORMAT_VERSION,
+      expiresAt,
+      part,
+    );
+  if (oldPartCount > parts.length) deleteRecord(storage, address, parts.length);
 }
 
 /**
@@ -75,9 +82,9 @@ export function writeRecord(
  *
  * In a pattern, `[[]` matches `[`.
  */
-function isFinishedTask(): string {
+function finishedTaskCondition(): string {
   const { start, end } = sectionOf("tasks");
-  return `id >= ${start} AND id < ${end} AND octet_length(text) < ${PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
+  return `id >= ${start} AND id < ${end} AND octet_length(text) < ${MAX_PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
     AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
 }
 
@@ -96,11 +103,11 @@ export function listAddresses(
 ): { readonly addresses: readonly number[]; readonly next: number | undefined } {
   const addresses: number[] = [];
   let next = start;
-  for (let read = 0; addresses.length < count && read < MAX_PAGE_ROWS; read += count) {
+  for (let rowsRead = 0; addresses.length < count && rowsRead < MAX_PAGE_ROWS; rowsRead += count) {
     const rows = readIds(storage, next, end, count);
     addresses.push(...(JSON.parse(rows.listed) as number[]));
     if (rows.count < count) return { addresses, next: undefined };
-    next = rows.last - (rows.last % MAX_PARTS) + MAX_PARTS;
+    next = rows.last - (rows.last % MAX_ROWS_PER_RECORD) + MAX_ROWS_PER_RECORD;
   }
   return { addresses, next };
 }
@@ -114,7 +121,7 @@ function readIds(storage: Storage, start: number, end: number, count: number) {
   const [summary] = query<Summary>(
     storage,
     `SELECT count(*) AS count, max(id) AS last, json_group_array(id) FILTER (WHERE is_listed) AS listed FROM (
-      SELECT id, id % ${MAX_PARTS} = 0 AND NOT (${isFinishedTask()}) AS is_listed
+      SELECT id, id % ${MAX_ROWS_PER_RECORD} = 0 AND NOT (${finishedTaskCondition()}) AS is_listed
       FROM holdfast WHERE id >= ? AND id < ? ORDER BY id LIMIT ?)`,
     start,
     end,
@@ -129,21 +136,26 @@ export function listExpiries(storage: Storage, start: number, count: number) {
     storage,
     "SELECT id AS address, kept_until AS keptUntil FROM holdfast WHERE id >= ? AND id % ? = 0 ORDER BY id LIMIT ?",
     start,
-    MAX_PARTS,
+    MAX_ROWS_PER_RECORD,
     count,
   );
 }
 
-export function deleteRecord(storage: Storage, address: number, keptParts = 0): void {
-  query(storage, "DELETE FROM holdfast WHERE id >= ? AND id < ?", address + keptParts, address + MAX_PARTS);
+export function deleteRecord(storage: Storage, address: number, keptPartCount = 0): void {
+  query(
+    storage,
+    "DELETE FROM holdfast WHERE id >= ? AND id < ?",
+    address + keptPartCount,
+    address + MAX_ROWS_PER_RECORD,
+  );
 }
 
 /** Never splits a surrogate pair, since SQLite stores UTF-8. */
-function split(text: string): string[] {
+function splitIntoParts(text: string): string[] {
   const parts: string[] = [];
   for (let start = 0; start < text.length; ) {
-    const endsInPair = (text.codePointAt(start + PART_LENGTH - 1) ?? 0) > 0xffff;
-    const end = start + PART_LENGTH - Number(endsInPair);
+    const splitsSurrogatePair = (text.codePointAt(start + MAX_PART_LENGTH - 1) ?? 0) > 0xffff;
+    const end = start + MAX_PART_LENGTH - Number(splitsSurrogatePair);
     parts.push(text.slice(start, end));
     start = end;
   }

@@ -1,6 +1,6 @@
 import { ignoreUnreadable } from "../../../core/commands/lock-scripts.ts";
-import type { Database, Step, TableName } from "../../memory/database/database.ts";
-import type { Expiring, KeyPage, Table } from "../../memory/database/table.ts";
+import type { CommandContext, Database, TableName } from "../../memory/database/database.ts";
+import type { ExpiringValue, KeyPage, Table } from "../../memory/database/table.ts";
 import type { Storage } from "../platform.ts";
 import { addressOf, sectionOf } from "./addresses.ts";
 import { OpenRecord } from "./record.ts";
@@ -20,20 +20,20 @@ export class StoredDatabase implements Database {
     this.channels = channels;
   }
 
-  table(step: Step, name: TableName): Table<Expiring> {
+  table(context: CommandContext, name: TableName): Table<ExpiringValue> {
     return {
-      get: (key) => this.#open(step, name, key).get(name, key),
-      set: (key, value) => this.#open(step, name, key).set(name, key, value),
-      delete: (key) => this.#open(step, name, key).set(name, key, undefined),
-      scan: (cursor, count) => this.#scan(step, name, cursor, count),
+      get: (key) => this.#open(context, name, key).get(name, key),
+      set: (key, value) => this.#open(context, name, key).set(name, key, value),
+      delete: (key) => this.#open(context, name, key).set(name, key, undefined),
+      scan: (cursor, count) => this.#scan(context, name, cursor, count),
     };
   }
 
   /** No-op: records store their locks' fencing tokens when saved. */
   keepFence(): void {}
 
-  lastFence(step: Step, name: string): number {
-    return this.#open(step, "names", name).fence;
+  lastFence(context: CommandContext, name: string): number {
+    return this.#open(context, "names", name).fence;
   }
 
   /** Writes all changes atomically. Returns whether there were any. */
@@ -42,7 +42,7 @@ export class StoredDatabase implements Database {
     return this.#storage.transactionSync(() => records.map((record) => record.save()).includes(true));
   }
 
-  #open({ now }: Step, table: TableName, key: string): OpenRecord {
+  #open({ now }: CommandContext, table: TableName, key: string): OpenRecord {
     const address = addressOf(table, key);
     const record =
       this.#records.get(address) ?? new OpenRecord(this.#storage, address, now, JSON.stringify(key));
@@ -50,7 +50,7 @@ export class StoredDatabase implements Database {
     return record;
   }
 
-  #scan({ now }: Step, table: TableName, cursor: string, count: number): KeyPage {
+  #scan({ now }: CommandContext, table: TableName, cursor: string, count: number): KeyPage {
     const { start, end } = sectionOf(table);
     const { addresses, next } = listAddresses(
       this.#storage,

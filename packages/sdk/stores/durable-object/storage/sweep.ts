@@ -1,6 +1,6 @@
 import { DAY_MS, HOUR_MS } from "../../../runs/validate.ts";
 import type { Storage } from "../platform.ts";
-import { MAX_PARTS } from "./addresses.ts";
+import { MAX_ROWS_PER_RECORD } from "./addresses.ts";
 import { deleteRecord, listExpiries } from "./rows.ts";
 
 // An alarm periodically deletes expired records. This only frees storage, because commands already ignore expired data.
@@ -13,31 +13,31 @@ import { deleteRecord, listExpiries } from "./rows.ts";
  * The minimum time between sweeps. A sweep reads each row once, so at four sweeps a day, the free plan's read quota
  * covers a million rows.
  */
-const MIN_PAUSE_MS = 6 * HOUR_MS;
+const MIN_INTERVAL_MS = 6 * HOUR_MS;
 /** The maximum time between sweeps. Rows written after a sweep may expire long before any row that the sweep saw. */
-const MAX_PAUSE_MS = DAY_MS;
+const MAX_INTERVAL_MS = DAY_MS;
 /** Commands are blocked while a batch is swept. */
-const BATCH_RECORDS = 1000;
+const BATCH_SIZE = 1000;
 
 /** Call after a write. */
-export async function ensureSweep(storage: Storage, now: number): Promise<void> {
-  if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_PAUSE_MS);
+export async function ensureSweepScheduled(storage: Storage, now: number): Promise<void> {
+  if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_INTERVAL_MS);
 }
 
 export async function sweep(storage: Storage, now: number): Promise<void> {
   let firstExpiry = Number.POSITIVE_INFINITY;
   for (let start = 0, hasMore = true; hasMore; ) {
-    const records = listExpiries(storage, start, BATCH_RECORDS);
+    const records = listExpiries(storage, start, BATCH_SIZE);
     for (const { address, keptUntil } of records) {
       if (keptUntil !== null && keptUntil < now) deleteRecord(storage, address);
       else firstExpiry = Math.min(firstExpiry, keptUntil ?? firstExpiry);
-      start = address + MAX_PARTS;
+      start = address + MAX_ROWS_PER_RECORD;
     }
-    hasMore = records.length === BATCH_RECORDS;
+    hasMore = records.length === BATCH_SIZE;
     // Let commands run between batches. While the alarm handler is running, `getAlarm()` reports no alarm, so any
     // command that writes in the meantime will schedule the next sweep.
     await storage.sync();
   }
   if (Number.isFinite(firstExpiry))
-    await storage.setAlarm(Math.min(Math.max(firstExpiry + 1, now + MIN_PAUSE_MS), now + MAX_PAUSE_MS));
+    await storage.setAlarm(Math.min(Math.max(firstExpiry + 1, now + MIN_INTERVAL_MS), now + MAX_INTERVAL_MS));
 }

@@ -6,47 +6,50 @@ import type { FirstStore } from "../../../first/commands/first-command.ts";
 import type { OnceStore } from "../../../once/commands/once-commands.ts";
 import type { CombinedJobStore } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
-import type { Call } from "../commands.ts";
+import type { CommandCall } from "../commands.ts";
 import { combinedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
 import { lockCommands } from "./lock-commands.ts";
-import { type CallScript, sender } from "./send.ts";
+import { type CallScript, createSender } from "./send.ts";
 
 /**
- * A store that turns each command into a `Call`, which `deliver` executes locally or remotely.
+ * A store that turns each command into a `CommandCall`, which `deliver` executes locally or remotely.
  *
- * @param maker - The factory function's name, for error messages.
+ * @param factoryName - The factory function's name, for error messages.
  */
-export function commandStore(
-  maker: string,
-  deliver: (call: Call, options: RunOptions) => Promise<unknown>,
+export function createCommandStore(
+  factoryName: string,
+  deliver: (call: CommandCall, options: RunOptions) => Promise<unknown>,
 ): Store {
   const store: CommandStore & GuardStore & CronStore & CombinedJobStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
       const { call } = script as Partial<CallScript>;
-      return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));
+      return call
+        ? (deliver(call, options) as Promise<Reply>)
+        : Promise.reject(luaUnsupportedError(factoryName, script.name));
     },
     scan(cursor, pattern, count, options = {}) {
       // The pattern comes from `keyPattern`: an escaped prefix, then `*}`.
       const namespace = pattern.slice(0, pattern.indexOf(":{"));
       const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
-      return sender(store, namespace)("list-keys", [cursor, prefix, count], options);
+      return createSender(store, namespace)("list-keys", [cursor, prefix, count], options);
     },
     lockCommands,
     cronCommands,
     carriedJobCommands: combinedJobCommands,
     onceCommands,
-    surveyNames: (outer, namespace, names, options) =>
-      sender(outer, namespace)("list-locks", [names], options),
-    guardCommand: (outer) => (request, options) => sender(outer, "")("guard", [request], options),
-    firstCommand: (outer, namespace) => (request, options) =>
-      sender(outer, namespace)("first", [request], options),
+    surveyNames: (outerStore, namespace, names, options) =>
+      createSender(outerStore, namespace)("list-locks", [names], options),
+    guardCommand: (outerStore) => (request, options) =>
+      createSender(outerStore, "")("guard", [request], options),
+    firstCommand: (outerStore, namespace) => (request, options) =>
+      createSender(outerStore, namespace)("first", [request], options),
   };
   return store;
 }
 
-function noLua(maker: string, script: string): Error {
+function luaUnsupportedError(factoryName: string, script: string): Error {
   return invalid(
-    `${maker} doesn't support Lua, so it can't run the script "${script}". Custom scripts, quorum nodes, and the ` +
+    `${factoryName} doesn't support Lua, so it can't run the script "${script}". Custom scripts, quorum nodes, and the ` +
       "lock service need Redis; holdfast/gateway provides it for tests. A store wrapper must keep every property: " +
       "{ ...store, run }.",
   );

@@ -4,9 +4,9 @@ import type { OnceCommands } from "../../../once/commands/once-commands.ts";
 import type { CombinedJobCommands } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
-import type { Reading, RunningAttempt } from "../jobs/running-attempt.ts";
-import { KEEP_MS } from "../lock/lock.ts";
-import { sender } from "./send.ts";
+import type { ReadResult, RunningAttempt } from "../jobs/running-attempt.ts";
+import { RETENTION_MS } from "../lock/lock.ts";
+import { createSender } from "./send.ts";
 
 /** Pass `locks` if the runs' locks are in another store. */
 export function cronCommands(
@@ -14,17 +14,20 @@ export function cronCommands(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): CronStoreCommands {
-  const send = sender(store, namespace);
+  const send = createSender(store, namespace);
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
     // A store remembers a lock for a minute after it was last held. If the attempt started within the last minute and
     // this store doesn't know its lock, the lock may be in another store. Don't treat that lease as lost.
-    if (kind === "unused" && ageMs <= KEEP_MS) return false;
+    if (kind === "unused" && ageMs <= RETENTION_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }
 
-  async function read<T>(options: RunOptions, request: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
+  async function read<T>(
+    options: RunOptions,
+    request: (lost: string[]) => Promise<ReadResult<T>>,
+  ): Promise<T> {
     const { answer: reply, running } = await request([]);
     const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
     const lost = running.filter((_, i) => isLost[i]).map(({ id }) => id);
@@ -48,7 +51,7 @@ export function cronCommands(
 }
 
 export function combinedJobCommands(store: Store, namespace: string): CombinedJobCommands {
-  const send = sender(store, namespace);
+  const send = createSender(store, namespace);
   return {
     acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
       send("acquire-and-begin-job", [request, { target, claim, terms }, mode, maxWaiters], options),
@@ -59,7 +62,7 @@ export function combinedJobCommands(store: Store, namespace: string): CombinedJo
 }
 
 export function onceCommands(store: Store, namespace: string): OnceCommands {
-  const send = sender(store, namespace);
+  const send = createSender(store, namespace);
   return {
     acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
       send("acquire-and-begin", [request, { target, claim, terms }, mode, maxWaiters], options),

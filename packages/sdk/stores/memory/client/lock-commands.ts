@@ -4,44 +4,55 @@ import { withEvents } from "../../../core/commands/script-caller.ts";
 import { checkValueKey } from "../../../core/commands/value-commands.ts";
 import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { type Send, sender } from "./send.ts";
+import { createSender, type Send } from "./send.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
-  const send = sender(store, namespace);
+  const send = createSender(store, namespace);
 
-  function sendAs(during: Verb, locks: readonly (string | { readonly name: string })[]): Send {
+  function senderWithEvents(operation: Verb, locks: readonly (string | { readonly name: string })[]): Send {
     const names = locks.map((lock) => (typeof lock === "string" ? lock : lock.name));
-    return (command, args, options) => send(command, args, withEvents(options, emit, names, during));
+    return (command, args, options) => send(command, args, withEvents(options, emit, names, operation));
   }
 
   return {
     slotOf: () => 0,
     acquire: (target, claim, terms, mode, maxWaiters, options) =>
-      sendAs("acquire", [target])("acquire", [{ target, claim, terms }, mode, maxWaiters], options),
+      senderWithEvents("acquire", [target])("acquire", [{ target, claim, terms }, mode, maxWaiters], options),
     acquireAll: (names, claim, terms, options) =>
-      sendAs("acquire", names)("acquire-all", [names, claim, terms], options),
-    extend: (leases, options) => sendAs("extend", leases)("extend", [leases], options),
-    release: (leases, claim, options) => sendAs("release", leases)("release", [leases, claim], options),
+      senderWithEvents("acquire", names)("acquire-all", [names, claim, terms], options),
+    extend: (leases, options) => senderWithEvents("extend", leases)("extend", [leases], options),
+    release: (leases, claim, options) =>
+      senderWithEvents("release", leases)("release", [leases, claim], options),
     takeBack: (targets, claim, _terms, options) =>
-      sendAs("release", targets)("cancel", [targets, claim], options),
+      senderWithEvents("release", targets)("cancel", [targets, claim], options),
     convert: (name, claim, fence, mode, weight, options) =>
-      sendAs("extend", [name])("convert", [name, claim, { fence, mode, weight }], options),
-    resize: (target, call, options) => sendAs("extend", [target])("resize", [target, call], options),
-    forceRelease: (name, call, options, only) =>
-      sendAs("release", [name])("force-release", [name, call, only], options),
-    inspect: (name, limit, options) => sendAs("inspect", [name])("inspect", [name, limit], options),
-    inspectAll: (names, limit, options) => sendAs("inspect", names)("inspect-all", [names, limit], options),
-    latch: (name, request, options) => sendAs("latch", [name])("latch", [name, request], options),
+      senderWithEvents("extend", [name])("convert", [name, claim, { fence, mode, weight }], options),
+    resize: (target, call, options) =>
+      senderWithEvents("extend", [target])("resize", [target, call], options),
+    forceRelease: (name, call, options, leaseFilter) =>
+      senderWithEvents("release", [name])("force-release", [name, call, leaseFilter], options),
+    inspect: (name, limit, options) => senderWithEvents("inspect", [name])("inspect", [name, limit], options),
+    inspectAll: (names, limit, options) =>
+      senderWithEvents("inspect", names)("inspect-all", [names, limit], options),
+    latch: (name, request, options) => senderWithEvents("latch", [name])("latch", [name, request], options),
     list: (query, options) => listNames(store, namespace, query, options),
     values: {
       reportsRetries: true,
       async acquireAndRead(key, target, claim, terms, mode, maxWaiters, options) {
         checkValueKey(namespace, key);
         const request = { target, claim, terms };
-        return sendAs("acquire", [target])("acquire-and-read", [key, request, mode, maxWaiters], options);
+        return senderWithEvents("acquire", [target])(
+          "acquire-and-read",
+          [key, request, mode, maxWaiters],
+          options,
+        );
       },
       writeAndRelease: (key, write, lease, claim, options) =>
-        sendAs("release", [lease])("write-and-release", [key, write, { ...lease, ...claim }], options),
+        senderWithEvents("release", [lease])(
+          "write-and-release",
+          [key, write, { ...lease, ...claim }],
+          options,
+        ),
     },
   };
 }

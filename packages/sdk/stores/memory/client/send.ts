@@ -1,15 +1,17 @@
 import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
-import type { Call, Commands } from "../commands.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandCall, Commands } from "../commands.ts";
+import type { CommandContext } from "../database/database.ts";
 
-// Every command is sent through the store's `run` method, as a script object that holds a `Call` instead of Lua. As
+// Every command is sent through the store's `run` method, as a script object that holds a `CommandCall` instead of Lua. As
 // with any other store, a wrapper (`{ ...store, run }`) can then count, delay, duplicate, or fail requests.
 
 export interface CallScript extends Script {
-  readonly call: Call;
+  readonly call: CommandCall;
 }
 
-type Arguments<Command> = Command extends (step: Step, ...args: infer Args) => unknown ? Args : never;
+type Arguments<Command> = Command extends (context: CommandContext, ...args: infer Args) => unknown
+  ? Args
+  : never;
 
 export type Send = <Name extends keyof Commands>(
   command: Name,
@@ -17,7 +19,7 @@ export type Send = <Name extends keyof Commands>(
   options: RunOptions,
 ) => Promise<ReturnType<Commands[Name]>>;
 
-export function sender(store: Pick<Store, "run">, namespace: string): Send {
+export function createSender(store: Pick<Store, "run">, namespace: string): Send {
   return async (command, args, options) => {
     const call = { namespace, command, args };
     const script: CallScript = { name: command, source: "", digest: "", keyLockingDigest: "", call };

@@ -14,7 +14,8 @@ interface Subscriber {
 
 export function createChannels(): Channels {
   const subscribers = new Set<Subscriber>();
-  const findSubscribers = (channel: string) => [...subscribers].filter((one) => one.channel === channel);
+  const findSubscribers = (channel: string) =>
+    [...subscribers].filter((subscriber) => subscriber.channel === channel);
   return {
     async subscribe(channel, onMessage, signal) {
       if (signal.aborted) throw signal.reason;

@@ -1,6 +1,6 @@
-import { storedChannel } from "../../../core/commands/channels.ts";
+import { namespacedChannel } from "../../../core/commands/channels.ts";
 import { type Channels, createChannels } from "./channels.ts";
-import { type Expiring, MapTable, type Table } from "./table.ts";
+import { type ExpiringValue, MapTable, type Table } from "./table.ts";
 
 export type TableName =
   | "names"
@@ -17,17 +17,17 @@ export type TableName =
  * verbatim, so changing their fields changes its format (`durable-object/storage/rows.ts`).
  */
 export interface Database {
-  table(step: Step, name: TableName): Table<Expiring>;
+  table(context: CommandContext, name: TableName): Table<ExpiringValue>;
   readonly channels: Pick<Channels, "publish" | "hasSubscriber">;
   /** Called when a lock is created, so that `lastFence` can return its last fencing token after it's deleted. */
-  keepFence(step: Step, name: string, lock: { readonly fence: number }): void;
+  keepFence(context: CommandContext, name: string, lock: { readonly fence: number }): void;
   /** The last fencing token of a deleted lock, or 0. */
-  lastFence(step: Step, name: string): number;
+  lastFence(context: CommandContext, name: string): number;
 }
 
 export interface MemoryDatabase extends Database {
   /** Keyed by namespace and table name, separated by a space. */
-  readonly tables: Map<string, Map<string, Expiring>>;
+  readonly tables: Map<string, Map<string, ExpiringValue>>;
   readonly channels: Channels;
 }
 
@@ -39,8 +39,8 @@ export function createDatabase(): MemoryDatabase {
    */
   const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {
-    const kept = fences.get(`${namespace} ${name}`);
-    return kept ? Math.max(kept.lock.fence, kept.earlier) : 0;
+    const entry = fences.get(`${namespace} ${name}`);
+    return entry ? Math.max(entry.lock.fence, entry.earlier) : 0;
   };
   return {
     tables,
@@ -50,15 +50,15 @@ export function createDatabase(): MemoryDatabase {
       tables.set(`${namespace} ${name}`, values);
       return new MapTable(values, now);
     },
-    keepFence(step, name, lock) {
-      fences.set(`${step.namespace} ${name}`, { lock, earlier: lastFence(step, name) });
+    keepFence(context, name, lock) {
+      fences.set(`${context.namespace} ${name}`, { lock, earlier: lastFence(context, name) });
     },
     lastFence,
   };
 }
 
 /** A command's execution context. Like a Redis script, a command runs atomically and sees a fixed time. */
-export interface Step {
+export interface CommandContext {
   readonly database: Database;
   readonly namespace: string;
   /** Integer milliseconds since the epoch. */
@@ -66,14 +66,17 @@ export interface Step {
 }
 
 /** Opens a table in the command's namespace. Each table is used by one file, which knows its value type. */
-export function openTable<Value extends Expiring>(step: Step, name: TableName): Table<Value> {
-  return step.database.table(step, name) as Table<Value>;
+export function openTable<Value extends ExpiringValue>(
+  context: CommandContext,
+  name: TableName,
+): Table<Value> {
+  return context.database.table(context, name) as Table<Value>;
 }
 
-export function publish({ database, namespace }: Step, channel: string, message: string): void {
-  database.channels.publish(storedChannel(namespace, channel), message);
+export function publish({ database, namespace }: CommandContext, channel: string, message: string): void {
+  database.channels.publish(namespacedChannel(namespace, channel), message);
 }
 
-export function hasSubscriber({ database, namespace }: Step, channel: string): boolean {
-  return database.channels.hasSubscriber(storedChannel(namespace, channel));
+export function hasSubscriber({ database, namespace }: CommandContext, channel: string): boolean {
+  return database.channels.hasSubscriber(namespacedChannel(namespace, channel));
 }

@@ -1,11 +1,11 @@
 /** A value that expires, like a Redis key with a TTL. */
-export interface Expiring {
+export interface ExpiringValue {
   /** The last millisecond in which it exists. */
   readonly keptUntil: number;
 }
 
 /** Expiring values, viewed at a fixed time. Commands mutate values in place and only call `set` for new ones. */
-export interface Table<Value extends Expiring> {
+export interface Table<Value extends ExpiringValue> {
   get(key: string): Value | undefined;
   set(key: string, value: Value): void;
   delete(key: string): void;
@@ -20,10 +20,10 @@ export interface KeyPage {
 }
 
 /** Each write checks this many values for expiration. Otherwise, values that are never read would stay forever. */
-const SWEPT_PER_WRITE = 2;
+const EXPIRY_CHECKS_PER_WRITE = 2;
 
 /** The table doesn't use timers, so it won't keep the process alive. */
-export class MapTable<Value extends Expiring> implements Table<Value> {
+export class MapTable<Value extends ExpiringValue> implements Table<Value> {
   readonly #values: Map<string, Value>;
   readonly #now: number;
 
@@ -40,7 +40,7 @@ export class MapTable<Value extends Expiring> implements Table<Value> {
   }
 
   set(key: string, value: Value): void {
-    for (let i = 0; i < SWEPT_PER_WRITE; i++) this.#sweepOldest();
+    for (let i = 0; i < EXPIRY_CHECKS_PER_WRITE; i++) this.#sweepOldest();
     this.#values.set(key, value);
   }
 

@@ -1,24 +1,31 @@
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply } from "../../../runs/commands/task-commands.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandContext } from "../database/database.ts";
 import { addRun, endRun } from "./history.ts";
-import { credibleTime, findPreviousTime, jobs, keepJob, type Reservation, recordStart } from "./job.ts";
-import { legacyListedMs } from "./legacy.ts";
+import {
+  clampScheduledTime,
+  findPreviousScheduledTime,
+  jobsTable,
+  type Reservation,
+  recordStart,
+  retainJob,
+} from "./job.ts";
+import { legacyListRetentionMs } from "./legacy.ts";
 import {
   type Delivery,
-  refuseAsBusy,
-  refuseAsExhausted,
-  refuseAsRunning,
-  refuseAsSucceeded,
-  refuseAsTooSoon,
+  rejectAsBusy,
+  rejectAsExhausted,
+  rejectAsRunning,
+  rejectAsSucceeded,
+  rejectAsTooSoon,
 } from "./rejections.ts";
 import {
   compareAttempts,
   findTask,
-  hasOtherFingerprint,
+  hasFingerprintConflict,
   newTask,
   runId,
-  runningKeepMs,
+  runningRetentionMs,
   saveTask,
   startAttempt,
 } from "./task.ts";
@@ -27,19 +34,19 @@ import {
  * Starts an attempt under the task's lock, or reports why it can't. A request without a lease (`fence` is 0) never
  * starts one, and only gets the reason.
  */
-export function begin(step: Step, request: StoreBeginRequest): BeginReply {
+export function begin(step: CommandContext, request: StoreBeginRequest): BeginReply {
   const { now } = step;
-  const known = findTask(step, request.task);
-  const task = known ?? newTask(request.task);
-  const job = "job" in request.task ? jobs(step).get(request.task.job) : undefined;
+  const existingTask = findTask(step, request.task);
+  const task = existingTask ?? newTask(request.task);
+  const job = "job" in request.task ? jobsTable(step).get(request.task.job) : undefined;
   const delivery = { step, ask: request, task, job };
 
-  if (hasOtherFingerprint(task, request.fingerprint)) return { state: "mismatch", now };
-  if (task.state === "succeeded") return refuseAsSucceeded(delivery);
-  const isRepetition = task.state === "running" && compareAttempts(request, task.latest) === 0;
-  if (isRepetition) return reportStart(delivery);
-  if (mayStillRun(delivery)) return refuseAsRunning(delivery, task.deadline);
-  if (request.fence === 0) return answerWithoutLease(delivery, known === undefined);
+  if (hasFingerprintConflict(task, request.fingerprint)) return { state: "mismatch", now };
+  if (task.state === "succeeded") return rejectAsSucceeded(delivery);
+  const isRetry = task.state === "running" && compareAttempts(request, task.latest) === 0;
+  if (isRetry) return recordRunAndReply(delivery);
+  if (mayStillBeRunning(delivery)) return rejectAsRunning(delivery, task.deadline);
+  if (request.fence === 0) return replyWithoutLease(delivery, existingTask === undefined);
   if (compareAttempts(request, task.latest) <= 0) return { state: "stale", now };
 
   if (task.state === "running") {
@@ -47,52 +54,52 @@ export function begin(step: Step, request: StoreBeginRequest): BeginReply {
     endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
     Object.assign(task, { state: "abandoned", endedAt: now, error: null });
   }
-  if (hasNoAttemptLeft(delivery)) return refuseAsExhausted(delivery);
-  if (job?.start && isForAnother(delivery, job.start))
-    return refuseAsTooSoon(delivery, job.start, request.ends.busy);
+  if (isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
+  if (job?.start && isReservedForOtherOccurrence(delivery, job.start))
+    return rejectAsTooSoon(delivery, job.start, request.ends.busy);
   start(delivery);
-  return reportStart(delivery);
+  return recordRunAndReply(delivery);
 }
 
-function answerWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
+function replyWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
   const { step, ask: request, task, job } = delivery;
   const { now } = step;
-  if (request.held) return refuseAsRunning(delivery, now + request.lockAtMostForMs);
-  if (task.state !== "running" && hasNoAttemptLeft(delivery)) return refuseAsExhausted(delivery);
+  if (request.held) return rejectAsRunning(delivery, now + request.lockAtMostForMs);
+  if (task.state !== "running" && isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
 
   // New occurrences that arrive within lockAtLeastForMs of each other are treated as one scheduler tick delivered with
   // different IDs. Only the first may queue for the lock.
   if ("job" in request.task && isNew && request.lockAtLeastForMs > 0) {
-    if (job?.arrival && isForAnother(delivery, job.arrival))
-      return refuseAsTooSoon(delivery, job.arrival, true);
+    if (job?.arrival && isReservedForOtherOccurrence(delivery, job.arrival))
+      return rejectAsTooSoon(delivery, job.arrival, true);
     const arrival = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
     if ((job?.arrival?.until ?? 0) <= now)
-      keepJob(step, request.task.job, runningKeepMs(request)).arrival = arrival;
+      retainJob(step, request.task.job, runningRetentionMs(request)).arrival = arrival;
   }
-  return refuseAsBusy(delivery);
+  return rejectAsBusy(delivery);
 }
 
 function start({ step, ask: request, task, job }: Delivery): void {
   const { now } = step;
   startAttempt(task, request, now);
-  if (task.previousAt === undefined) task.previousAt = findPreviousTime(job, request);
-  saveTask(step, task, runningKeepMs(request));
+  if (task.previousAt === undefined) task.previousAt = findPreviousScheduledTime(job, request);
+  saveTask(step, task, runningRetentionMs(request));
   // A `once` key keeps the previous attempt's error, because calls that waited for that attempt still need it.
   if ("once" in request.task) return;
 
   task.error = null;
-  task.countsFor = credibleTime(step, request) ?? now;
+  task.countsFor = clampScheduledTime(step, request) ?? now;
   task.longestKeepMs = Math.max(task.longestKeepMs, request.keepForMs);
   const reservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
   if (reservation.until > Math.max(job?.start?.until ?? 0, now))
-    keepJob(step, request.task.job, runningKeepMs(request)).start = reservation;
+    retainJob(step, request.task.job, runningRetentionMs(request)).start = reservation;
 }
 
-function reportStart({ step, ask: request, task }: Delivery): BeginReply {
+function recordRunAndReply({ step, ask: request, task }: Delivery): BeginReply {
   const { now } = step;
   const { attempts: attempt, previousAt = null } = task;
   if ("job" in request.task) {
-    const keepMs = Math.max(runningKeepMs(request), request.listedMs ?? legacyListedMs(request));
+    const keepMs = Math.max(runningRetentionMs(request), request.listedMs ?? legacyListRetentionMs(request));
     const startedAt = task.startedAt ?? now;
     recordStart(step, request.task.job, request, startedAt, keepMs);
     addRun(
@@ -106,16 +113,19 @@ function reportStart({ step, ask: request, task }: Delivery): BeginReply {
 }
 
 /** A later lease on the same lock proves an attempt ended. Otherwise, assume it's running until its deadline. */
-function mayStillRun({ step, ask: request, task, job }: Delivery): boolean {
+function mayStillBeRunning({ step, ask: request, task, job }: Delivery): boolean {
   if (task.state !== "running" || (request.fence > 0 && request.lock === task.lock)) return false;
   if (task.lock === "job" && (job?.fence ?? 0) > task.latest.fence) return false;
   return step.now < task.deadline;
 }
 
-function hasNoAttemptLeft({ ask: request, task }: Delivery): boolean {
+function isOutOfAttempts({ ask: request, task }: Delivery): boolean {
   return request.attempts > 0 && task.attempts >= request.attempts;
 }
 
-function isForAnother({ step, ask: request }: Delivery, { occurrence, until }: Reservation): boolean {
+function isReservedForOtherOccurrence(
+  { step, ask: request }: Delivery,
+  { occurrence, until }: Reservation,
+): boolean {
   return "job" in request.task && until > step.now && occurrence !== request.task.occurrence;
 }

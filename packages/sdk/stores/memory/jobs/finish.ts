@@ -1,44 +1,44 @@
 import { onceChannel, taskLock } from "../../../runs/commands/keys.ts";
 import type { FinishAsk, FinishReply, Task } from "../../../runs/commands/task-commands.ts";
-import { publish, type Step } from "../database/database.ts";
+import { type CommandContext, publish } from "../database/database.ts";
 import { dropRun, endRun } from "./history.ts";
-import { jobs, keepJob } from "./job.ts";
+import { jobsTable, retainJob } from "./job.ts";
 import {
   compareAttempts,
-  discountAttempt,
   findTask,
   hasSharedResult,
-  keepTask,
   newTask,
+  retainTask,
+  rollBackAttempt,
   runId,
-  runningKeepMs,
+  runningRetentionMs,
   saveTask,
   type TaskState,
 } from "./task.ts";
 
 /** Records an attempt's outcome, even if its `begin` never arrived. */
-export function finish(step: Step, request: FinishAsk): FinishReply {
-  const { now } = step;
-  const task = findTask(step, request.task) ?? newTask(request.task);
+export function finish(context: CommandContext, request: FinishAsk): FinishReply {
+  const { now } = context;
+  const task = findTask(context, request.task) ?? newTask(request.task);
   const status = classifyOutcome(task, request);
   if (status === "stale") return { state: "stale", now };
   if (status === "ignored") return { state: "recorded", now };
   if (request.state === "withdrawn") {
-    withdraw(step, task, request);
+    withdraw(context, task, request);
     return { state: "recorded", now };
   }
   const outcome = { ...request, state: request.state };
   if (status === "new") {
     const attemptsBefore = task.attempts - Number(compareAttempts(request, task.latest) === 0);
-    recordOutcome(step, task, outcome, now);
+    recordOutcome(context, task, outcome, now);
     // A rejection (a failure with `remembered` set to false) doesn't count as an attempt.
     if ("job" in request.task && request.state === "failed" && !request.remembered)
       task.attempts = attemptsBefore;
   }
   const endedAt = task.endedAt ?? now;
   const run = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
-  if (status === "new" || isMissingInJob(step, run)) recordInJob(step, run);
-  notifyWaiters(step, request.task);
+  if (status === "new" || isOutcomeMissingFromJob(context, run)) recordOutcomeInJob(context, run);
+  notifyWaiters(context, request.task);
   return { state: "recorded", now: endedAt };
 }
 
@@ -67,10 +67,15 @@ interface Outcome
 }
 
 /** How long a result that isn't retained stays available to waiting calls. */
-const SHARED_FOR_MS = 60_000;
+const SHARED_RESULT_TTL_MS = 60_000;
 
 /** A success with `keepForMs: 0` leaves the task idle, so the next call runs again. */
-export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, endedAt: number): void {
+export function recordOutcome(
+  context: CommandContext,
+  task: TaskState,
+  outcome: Outcome,
+  endedAt: number,
+): void {
   const { state, fence, round, result, resultTypes, remembered, error } = outcome;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
@@ -80,7 +85,7 @@ export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, end
   const isShared = outcome.keepForMs === 0;
   if (isShared)
     Object.assign(task, { state: "idle", sharedAttempt: task.attempts, wasInterrupted: false, error: null });
-  saveTask(step, task, isShared ? SHARED_FOR_MS : outcome.keepForMs);
+  saveTask(context, task, isShared ? SHARED_RESULT_TTL_MS : outcome.keepForMs);
 }
 
 type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly countsFor: number };
@@ -91,24 +96,27 @@ type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly count
  * Also returns true if the job was removed. That matches Redis, where a removed job looks the same as a job that an
  * interrupted script failed to update.
  */
-function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
+function isOutcomeMissingFromJob(
+  context: CommandContext,
+  { task, state, endedAt, countsFor }: EndedRun,
+): boolean {
   if ("once" in task) return false;
-  const job = jobs(step).get(task.job);
+  const job = jobsTable(context).get(task.job);
   if (state !== "succeeded") return (job?.lastFailedAt ?? 0) < endedAt;
   return (job?.lastSucceededAt ?? 0) < endedAt || (job?.succeededUntil ?? 0) < countsFor;
 }
 
-function recordInJob(step: Step, run: EndedRun): void {
+function recordOutcomeInJob(context: CommandContext, run: EndedRun): void {
   const { task, state, endedAt, host, metadata, error } = run;
   if ("once" in task) return;
-  const job = keepJob(step, task.job, run.keepForMs);
+  const job = retainJob(context, task.job, run.keepForMs);
   if (state === "succeeded") {
     job.lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, endedAt);
     job.succeededUntil = Math.max(job.succeededUntil ?? 0, run.countsFor);
   } else {
     Object.assign(job, { lastFailedAt: endedAt, lastError: error });
   }
-  endRun(step, task, runId(run), { state, endedAt, host, metadata, error });
+  endRun(context, task, runId(run), { state, endedAt, host, metadata, error });
 }
 
 /**
@@ -116,27 +124,27 @@ function recordInJob(step: Step, run: EndedRun): void {
  * stale.
  */
 export function withdraw(
-  step: Step,
+  context: CommandContext,
   task: TaskState,
   request: Pick<FinishAsk, "task" | "fence" | "round" | "keepForMs" | "lockAtMostForMs">,
 ): void {
   const hasBegun = compareAttempts(request, task.latest) === 0;
   if (hasBegun) {
-    discountAttempt(task);
-    dropRun(step, request.task, runId(request));
-    const job = "job" in request.task ? jobs(step).get(request.task.job) : undefined;
+    rollBackAttempt(task);
+    dropRun(context, request.task, runId(request));
+    const job = "job" in request.task ? jobsTable(context).get(request.task.job) : undefined;
     if (job?.fence === request.fence) job.startedAt = null;
     // If an earlier attempt ran, lockAtLeastForMs still applies.
     if (task.attempts === 0 && job?.fence === request.fence) job.start = undefined;
   } else if (task.state === "running") {
     // This request has a newer lease, so the attempt recorded as running must have lost its own.
-    endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: step.now });
+    endRun(context, request.task, runId(task.latest), { state: "abandoned", endedAt: context.now });
     task.state = "abandoned";
   }
   task.latest = { fence: request.fence, round: request.round };
-  keepTask(step, task, runningKeepMs(request));
+  retainTask(context, task, runningRetentionMs(request));
 }
 
-export function notifyWaiters(step: Step, task: Task): void {
-  if ("once" in task) publish(step, onceChannel(taskLock(task)), "ask");
+export function notifyWaiters(context: CommandContext, task: Task): void {
+  if ("once" in task) publish(context, onceChannel(taskLock(task)), "ask");
 }

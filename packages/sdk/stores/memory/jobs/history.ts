@@ -1,6 +1,6 @@
 import type { BeginAsk, RunRecord, Task } from "../../../runs/commands/task-commands.ts";
 import { TASK_LIMITS } from "../../../runs/validate.ts";
-import { openTable, type Step } from "../database/database.ts";
+import { type CommandContext, openTable } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
 // A job's runs and skipped deliveries. These functions ignore `once` keys, which have no history.
@@ -11,23 +11,23 @@ export interface History {
   keptUntil: number;
 }
 
-export function histories(step: Step): Table<History> {
-  return openTable(step, "histories");
+export function historiesTable(context: CommandContext): Table<History> {
+  return openTable(context, "histories");
 }
 
 export function addRun(
-  step: Step,
+  context: CommandContext,
   { task, scheduledAt, host, metadata }: BeginAsk,
-  line: Pick<RunRecord, "id" | "state" | "why" | "attempt" | "fence" | "startedAt" | "endedAt">,
+  entry: Pick<RunRecord, "id" | "state" | "why" | "attempt" | "fence" | "startedAt" | "endedAt">,
   keepMs: number,
 ): void {
   if ("once" in task) return;
-  const history = histories(step).get(task.job) ?? { runs: [], keptUntil: 0 };
-  history.keptUntil = Math.max(history.keptUntil, step.now + keepMs);
-  histories(step).set(task.job, history);
-  if (history.runs.some(({ id }) => id === line.id)) return;
+  const history = historiesTable(context).get(task.job) ?? { runs: [], keptUntil: 0 };
+  history.keptUntil = Math.max(history.keptUntil, context.now + keepMs);
+  historiesTable(context).set(task.job, history);
+  if (history.runs.some(({ id }) => id === entry.id)) return;
 
-  history.runs.unshift({ ...task, ...line, scheduledAt, host, metadata: copyJson(metadata), error: null });
+  history.runs.unshift({ ...task, ...entry, scheduledAt, host, metadata: copyJson(metadata), error: null });
   // Sort, because this run may not be the newest. If the job was removed, a retried request can add its run again after
   // newer ones.
   history.runs.sort((a, b) => b.startedAt - a.startedAt);
@@ -39,16 +39,16 @@ export function addRun(
 }
 
 /** Records a run's outcome, unless it's already recorded. */
-export function endRun(step: Step, task: Task, id: string, outcome: Partial<RunRecord>): void {
-  const history = "job" in task && histories(step).get(task.job);
+export function endRun(context: CommandContext, task: Task, id: string, outcome: Partial<RunRecord>): void {
+  const history = "job" in task && historiesTable(context).get(task.job);
   if (history)
     history.runs = history.runs.map((run) =>
       run.id === id && run.state !== outcome.state ? { ...run, ...copyJson(outcome) } : run,
     );
 }
 
-export function dropRun(step: Step, task: Task, id: string): void {
-  const history = "job" in task && histories(step).get(task.job);
+export function dropRun(context: CommandContext, task: Task, id: string): void {
+  const history = "job" in task && historiesTable(context).get(task.job);
   if (history) history.runs = history.runs.filter((run) => run.id !== id);
 }
 
@@ -57,13 +57,13 @@ export function hasStarted({ state }: RunRecord): boolean {
 }
 
 /** Counts the occurrences skipped since the last run started. Only includes skips caused by another occurrence. */
-export function countRefusedOccurrences(step: Step, job: string): number {
-  const refused = new Set<string>();
-  for (const run of histories(step).get(job)?.runs ?? []) {
+export function countRejectedOccurrences(context: CommandContext, job: string): number {
+  const rejected = new Set<string>();
+  for (const run of historiesTable(context).get(job)?.runs ?? []) {
     if (hasStarted(run)) break;
-    if (run.why === "overlap" || run.why === "too-soon") refused.add(run.occurrence);
+    if (run.why === "overlap" || run.why === "too-soon") rejected.add(run.occurrence);
   }
-  return refused.size;
+  return rejected.size;
 }
 
 /** Copies the value, like a real database, so a caller's later mutations don't affect it. */

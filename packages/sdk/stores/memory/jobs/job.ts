@@ -1,6 +1,6 @@
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 import { MAX_EARLY_MS } from "../../../runs/validate.ts";
-import { openTable, type Step } from "../database/database.ts";
+import { type CommandContext, openTable } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
 /** State shared by a job's occurrences. */
@@ -42,43 +42,47 @@ export interface Reservation {
 }
 
 /** A scheduled job outlives its history so that a run after a long gap can detect missed runs. */
-const SCHEDULED_KEEP_MS = 400 * 86_400_000;
+const SCHEDULED_JOB_RETENTION_MS = 400 * 86_400_000;
 
-export function jobs(step: Step): Table<Job> {
-  return openTable(step, "jobs");
+export function jobsTable(context: CommandContext): Table<Job> {
+  return openTable(context, "jobs");
 }
 
-export function keepJob(step: Step, name: string, keepMs: number): Job {
-  const job = jobs(step).get(name) ?? newJob();
-  job.keptUntil = Math.max(job.keptUntil, step.now + keepMs);
-  jobs(step).set(name, job);
+export function retainJob(context: CommandContext, name: string, keepMs: number): Job {
+  const job = jobsTable(context).get(name) ?? newJob();
+  job.keptUntil = Math.max(job.keptUntil, context.now + keepMs);
+  jobsTable(context).set(name, job);
   return job;
 }
 
 /** Returns the scheduled time, capped so that a machine with a future date can't hide missed runs. */
-export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number | null {
+export function clampScheduledTime({ now }: CommandContext, { scheduledAt }: BeginAsk): number | null {
   return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
 }
 
 /** `keepMs` is the history retention period. */
 export function recordStart(
-  step: Step,
+  context: CommandContext,
   name: string,
   request: BeginAsk,
   startedAt: number,
   keepMs: number,
 ): void {
   const { schedule: expression, timeZone } = request;
-  const scheduledAt = credibleTime(step, request);
-  const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
+  const scheduledAt = clampScheduledTime(context, request);
+  const job = retainJob(
+    context,
+    name,
+    expression === null ? keepMs : Math.max(keepMs, SCHEDULED_JOB_RETENTION_MS),
+  );
   if (expression !== null) {
     // A new schedule takes effect now or, if this run started early, at this run's scheduled time.
     const since =
       job.schedule && !hasNewSchedule(job, request)
         ? job.schedule.since
-        : Math.max(step.now, scheduledAt ?? 0);
+        : Math.max(context.now, scheduledAt ?? 0);
     const missedAfterMs = request.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
-    job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
+    job.schedule = { expression, timeZone, missedAfterMs, since, until: context.now + keepMs };
   }
   if (request.lock === "job" && request.fence >= job.fence) {
     if (request.fence > job.fence) recordCrash(job);
@@ -103,7 +107,7 @@ function recordCrash(job: Job): void {
  * Returns the latest scheduled time that was started, if it's before this request's. Returns `null` if the schedule
  * changed, because the times in between were never due and must not be reported as missed.
  */
-export function findPreviousTime(job: Job | undefined, request: BeginAsk): number | null {
+export function findPreviousScheduledTime(job: Job | undefined, request: BeginAsk): number | null {
   if (!job || job.latestAt === null || request.scheduledAt === null || hasNewSchedule(job, request))
     return null;
   return job.latestAt < request.scheduledAt ? job.latestAt : null;

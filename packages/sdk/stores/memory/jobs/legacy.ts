@@ -2,7 +2,7 @@ import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 import { DAY_MS } from "../../../runs/validate.ts";
 
 /** Matches a schedule of five or six fields whose day, month, and weekday fields are all `*`. */
-const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;
+const DAILY_SCHEDULE_PATTERN = /^(\S+ ){2,3}\* \* \*$/;
 
 /**
  * Returns how long to keep a job in the job list if the request has no `listedMs`. Workers built from commit 4bda6a2b
@@ -12,7 +12,7 @@ const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;
  * Object can't parse schedules, so it assumes that the next run is a day away if the job runs every day, and a year
  * away otherwise.
  */
-export function legacyListedMs({ schedule }: BeginAsk): number {
+export function legacyListRetentionMs({ schedule }: BeginAsk): number {
   if (schedule === null) return 7 * DAY_MS;
-  return (90 + (EVERY_DAY.test(schedule) ? 1 : 366)) * DAY_MS;
+  return (90 + (DAILY_SCHEDULE_PATTERN.test(schedule) ? 1 : 366)) * DAY_MS;
 }

@@ -1,5 +1,5 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { AcquiredWith, ReleasedWith } from "../../../core/commands/piggyback.ts";
+import type { AcquireReplyWithWork, ReleaseReplyWithWork } from "../../../core/commands/piggyback.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import type {
   OnceBeginReply,
@@ -9,22 +9,22 @@ import type {
 } from "../../../once/commands/once-commands.ts";
 import type { FinishReply } from "../../../runs/commands/task-commands.ts";
 import { fingerprintsDiffer } from "../../../runs/validate.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandContext } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
 import { findOwnLease } from "../lock/holders.ts";
 import { release } from "../lock/leases.ts";
-import { findLock, type Request } from "../lock/lock.ts";
+import { findLock, type LockRequest } from "../lock/lock.ts";
 import { classifyOutcome, notifyWaiters, recordOutcome } from "./finish.ts";
 import {
   compareAttempts,
-  discountAttempt,
-  endedAttempt,
   findTask,
-  hasOtherFingerprint,
+  hasFingerprintConflict,
   hasSharedResult,
-  isRunningFor,
+  isRunningForCall,
+  lastEndedAttempt,
   newTask,
-  runningKeepMs,
+  rollBackAttempt,
+  runningRetentionMs,
   saveTask,
   startAttempt,
   type TaskState,
@@ -34,43 +34,53 @@ import {
 // the lock. Waiting calls don't queue. They're all notified when an attempt ends, and then they read its result.
 
 export function acquireAndBegin(
-  step: Step,
-  ask: OnceBeginRequest,
-  request: Request,
+  context: CommandContext,
+  beginRequest: OnceBeginRequest,
+  request: LockRequest,
   mode: AcquireMode,
   maxWaiters: number,
-): AcquiredWith<OnceBeginReply> {
-  const task = findTask(step, ask.task) ?? newTask(ask.task);
+): AcquireReplyWithWork<OnceBeginReply> {
+  const task = findTask(context, beginRequest.task) ?? newTask(beginRequest.task);
   // If this call already started the running attempt, this request is a retry and may already hold the lock. Only
   // `acquire` can tell, so don't reply from the stored state.
-  const reply = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
+  const reply = isRunningForCall(task, beginRequest) ? undefined : findStoredReply(task, beginRequest);
   if (reply) return { lock: "skipped", work: reply };
 
-  const lock = acquire(step, request, mode, maxWaiters);
-  if (lock.status === "granted") return { lock, work: begin(step, task, ask, lock.fence) };
+  const lock = acquire(context, request, mode, maxWaiters);
+  if (lock.status === "granted") return { lock, work: begin(context, task, beginRequest, lock.fence) };
   const isRunning = task.state === "running";
   return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
 }
 
-function findAnswer(task: TaskState, request: OnceBeginRequest): OnceBeginReply | undefined {
+function findStoredReply(task: TaskState, request: OnceBeginRequest): OnceBeginReply | undefined {
   const { result, resultTypes, remembered, error } = task;
-  const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
-  if (hasOtherFingerprint(task, request.fingerprint)) return { state: "mismatch" };
-  if (task.state === "succeeded") return succeeded;
+  const successReply = {
+    state: "succeeded",
+    result,
+    remembered,
+    ...(resultTypes && { resultTypes }),
+  } as const;
+  if (hasFingerprintConflict(task, request.fingerprint)) return { state: "mismatch" };
+  if (task.state === "succeeded") return successReply;
   // The rest only applies to a call that waited for an attempt that has now ended. Compare attempt numbers instead of
   // checking the state, because a faster call may have already started the next attempt.
-  if (request.awaitedAttempt === 0 || endedAttempt(task) < request.awaitedAttempt) return undefined;
+  if (request.awaitedAttempt === 0 || lastEndedAttempt(task) < request.awaitedAttempt) return undefined;
   if (hasSharedResult(task))
-    return fingerprintsDiffer(task.fingerprint, request.fingerprint) ? undefined : succeeded;
+    return fingerprintsDiffer(task.fingerprint, request.fingerprint) ? undefined : successReply;
   return request.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
 }
 
-function begin(step: Step, task: TaskState, request: OnceBeginRequest, fence: number): OnceBeginReply {
+function begin(
+  context: CommandContext,
+  task: TaskState,
+  request: OnceBeginRequest,
+  fence: number,
+): OnceBeginReply {
   const attempt = { ...request, fence, round: 1, lock: "task" } as const;
-  if (isRunningFor(task, request)) {
+  if (isRunningForCall(task, request)) {
     // This call already started an attempt, but the reply was lost, so the function never ran. Replace that attempt
     // with this one.
-    discountAttempt(task);
+    rollBackAttempt(task);
   } else if (compareAttempts(attempt, task.latest) <= 0) {
     return { state: "stale" };
   } else if (task.state === "running") {
@@ -78,34 +88,34 @@ function begin(step: Step, task: TaskState, request: OnceBeginRequest, fence: nu
     task.state = "abandoned";
     task.error = null;
   }
-  startAttempt(task, attempt, step.now);
+  startAttempt(task, attempt, context.now);
   task.begunBy = request.id;
-  saveTask(step, task, runningKeepMs(request));
-  return { state: "began", now: step.now, attempt: task.attempts, interrupted: task.wasInterrupted };
+  saveTask(context, task, runningRetentionMs(request));
+  return { state: "began", now: context.now, attempt: task.attempts, interrupted: task.wasInterrupted };
 }
 
 export function finishAndRelease(
-  step: Step,
+  context: CommandContext,
   request: OnceFinishRequest,
   lease: Claim & { readonly name: string; readonly fence: number },
-): ReleasedWith<FinishReply["state"]> {
-  const task = findTask(step, request.task) ?? newTask(request.task);
+): ReleaseReplyWithWork<FinishReply["state"]> {
+  const task = findTask(context, request.task) ?? newTask(request.task);
   const outcome = { ...request, fence: lease.fence, round: 1 };
   // Attempts only start under this lock, so if it's still held, no later attempt has started.
-  const lock = findLock(step, lease.name);
+  const lock = findLock(context, lease.name);
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
   const status = isHeld ? "new" : classifyOutcome(task, outcome);
   if (status === "new" && outcome.state !== "withdrawn") {
     task.attempts = request.attempt;
-    recordOutcome(step, task, { ...outcome, state: outcome.state }, request.endedAt);
+    recordOutcome(context, task, { ...outcome, state: outcome.state }, request.endedAt);
   }
-  const wasHeld = release(step, lease.name, lease);
-  notifyWaiters(step, request.task);
+  const wasHeld = release(context, lease.name, lease);
+  notifyWaiters(context, request.task);
   return { wasHeld, work: status === "stale" ? "stale" : "recorded" };
 }
 
 /** Cancels any attempt started by a call that got no reply. */
-export function withdrawStart(step: Step, call: OnceCallId): void {
-  const task = findTask(step, call.task);
-  if (task && isRunningFor(task, call)) discountAttempt(task);
+export function withdrawStart(context: CommandContext, call: OnceCallId): void {
+  const task = findTask(context, call.task);
+  if (task && isRunningForCall(task, call)) rollBackAttempt(task);
 }

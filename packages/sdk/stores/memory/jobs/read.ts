@@ -7,19 +7,19 @@ import type {
   Task,
   TaskRecord,
 } from "../../../runs/commands/task-commands.ts";
-import type { Step } from "../database/database.ts";
-import { copyJson, hasStarted, histories } from "./history.ts";
-import { jobs } from "./job.ts";
+import type { CommandContext } from "../database/database.ts";
+import { copyJson, hasStarted, historiesTable } from "./history.ts";
+import { jobsTable } from "./job.ts";
 import type { HasEnded } from "./running-attempt.ts";
 import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
 
-export function look(
-  step: Step,
+export function readTaskRecord(
+  context: CommandContext,
   id: Task,
   { results, details }: { readonly results: boolean; readonly details: boolean },
   hasEnded: HasEnded,
 ): TaskRecord | null {
-  const task = findTask(step, id);
+  const task = findTask(context, id);
   if (!task) return null;
   const { state, attempts: attempt, startedAt, remembered, error } = task;
   const once = { ...describeOnce(task, results), ...(details && { keptUntil: task.keptUntil }) };
@@ -46,17 +46,26 @@ function describeOnce(task: TaskState, withResult: boolean): OnceDetails {
 }
 
 /** Returns a job and its latest runs, appending the most recently started and ended runs if they're older. */
-export function readHistory(step: Step, name: string, limit: number, hasEnded: HasEnded): JobHistory {
-  const job = jobs(step).get(name);
-  const schedule = job?.schedule && step.now < job.schedule.until ? job.schedule : undefined;
-  const lines = (histories(step).get(name)?.runs ?? []).map((run) => withTrueState(step, run, hasEnded));
-  const latest = lines.slice(0, limit).flat();
-  const started = lines.flat().filter(hasStarted);
-  const wanted = [started[0], started.find(({ state }) => state !== "running")];
-  const older =
-    latest.length < limit ? [] : started.filter((run) => wanted.includes(run) && !latest.includes(run));
+export function readHistory(
+  context: CommandContext,
+  name: string,
+  limit: number,
+  hasEnded: HasEnded,
+): JobHistory {
+  const job = jobsTable(context).get(name);
+  const schedule = job?.schedule && context.now < job.schedule.until ? job.schedule : undefined;
+  const allRuns = (historiesTable(context).get(name)?.runs ?? []).map((run) =>
+    withActualState(context, run, hasEnded),
+  );
+  const latestRuns = allRuns.slice(0, limit).flat();
+  const startedRuns = allRuns.flat().filter(hasStarted);
+  const requiredRuns = [startedRuns[0], startedRuns.find(({ state }) => state !== "running")];
+  const olderRuns =
+    latestRuns.length < limit
+      ? []
+      : startedRuns.filter((run) => requiredRuns.includes(run) && !latestRuns.includes(run));
   return {
-    now: step.now,
+    now: context.now,
     schedule: schedule?.expression ?? null,
     timeZone: schedule?.timeZone ?? null,
     scheduledSince: schedule?.since ?? null,
@@ -65,7 +74,7 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
     succeededUntil: job?.succeededUntil ?? null,
     lastFailedAt: job?.lastFailedAt ?? null,
     lastError: job?.lastError ?? null,
-    runs: copyJson([...latest, ...older]),
+    runs: copyJson([...latestRuns, ...olderRuns]),
   };
 }
 
@@ -73,9 +82,9 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
  * Returns the run with its actual state. A run recorded as `running` may turn out to be abandoned or withdrawn. For a
  * withdrawn run, returns an empty list.
  */
-function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
+function withActualState(context: CommandContext, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
   if (run.state !== "running") return [run];
-  const task = findTask(step, run);
+  const task = findTask(context, run);
   const isLatest = task !== undefined && runId(task.latest) === run.id;
   if (isLatest && task.state === "idle") return [];
   return [isLatest && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
@@ -84,16 +93,16 @@ function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecor
 const JOBS_PER_PAGE = 50;
 
 export function readJobs(
-  step: Step,
+  context: CommandContext,
   { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],
   hasEnded: HasEnded,
 ): JobPage {
-  const page = jobs(step).scan(cursor, JOBS_PER_PAGE);
-  const found = page.keys
+  const page = jobsTable(context).scan(cursor, JOBS_PER_PAGE);
+  const jobHistories = page.keys
     .filter((name) => name.startsWith(prefix))
-    .map((job) => ({ job, ...readHistory(step, job, limit, hasEnded) }));
+    .map((job) => ({ job, ...readHistory(context, job, limit, hasEnded) }));
   return {
-    jobs: found.filter(({ schedule, runs }) => schedule !== null || runs.length > 0),
+    jobs: jobHistories.filter(({ schedule, runs }) => schedule !== null || runs.length > 0),
     cursor: page.cursor,
   };
 }

@@ -1,7 +1,7 @@
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
-import type { Step } from "../database/database.ts";
-import { addRun, countRefusedOccurrences } from "./history.ts";
+import type { CommandContext } from "../database/database.ts";
+import { addRun, countRejectedOccurrences } from "./history.ts";
 import type { Job, Reservation } from "./job.ts";
 import type { TaskState } from "./task.ts";
 
@@ -10,13 +10,13 @@ import type { TaskState } from "./task.ts";
 
 /** `once` keys have no job. */
 export interface Delivery {
-  readonly step: Step;
+  readonly step: CommandContext;
   readonly ask: StoreBeginRequest;
   readonly task: TaskState;
   readonly job: Job | undefined;
 }
 
-export function refuseAsSucceeded(delivery: Delivery): BeginReply {
+export function rejectAsSucceeded(delivery: Delivery): BeginReply {
   const { attempts: attempt, endedAt, result, resultTypes, remembered } = delivery.task;
   const { now } = delivery.step;
   recordSkip(delivery, "succeeded");
@@ -31,42 +31,46 @@ export function refuseAsSucceeded(delivery: Delivery): BeginReply {
   };
 }
 
-export function refuseAsRunning(delivery: Delivery, endsAt: number): BeginReply {
+export function rejectAsRunning(delivery: Delivery, endsAt: number): BeginReply {
   if (delivery.ask.ends.running) recordSkip(delivery, "running");
   return { state: "running", now: delivery.step.now, endsAt };
 }
 
-export function refuseAsExhausted(delivery: Delivery): BeginReply {
+export function rejectAsExhausted(delivery: Delivery): BeginReply {
   const { attempts, error } = delivery.task;
   recordSkip(delivery, "exhausted");
   return { state: "exhausted", now: delivery.step.now, attempts, error };
 }
 
-export function refuseAsTooSoon(delivery: Delivery, { until }: Reservation, endsCall: boolean): BeginReply {
+export function rejectAsTooSoon(
+  delivery: Delivery,
+  { until }: Reservation,
+  isFinalReply: boolean,
+): BeginReply {
   const { now } = delivery.step;
-  if (!endsCall) return { state: "too-soon", now, retryAfterMs: until - now };
+  if (!isFinalReply) return { state: "too-soon", now, retryAfterMs: until - now };
   recordSkip(delivery, "too-soon");
-  return { state: "too-soon", now, retryAfterMs: until - now + turnsAheadMs(delivery) };
+  return { state: "too-soon", now, retryAfterMs: until - now + retryStaggerMs(delivery) };
 }
 
-export function refuseAsBusy(delivery: Delivery): BeginReply {
+export function rejectAsBusy(delivery: Delivery): BeginReply {
   const { step, ask: request } = delivery;
   if (!request.ends.busy) return { state: "busy", now: step.now };
   recordSkip(delivery, "overlap");
-  return { state: "busy", now: step.now, retryAfterMs: request.lockAtMostForMs + turnsAheadMs(delivery) };
+  return { state: "busy", now: step.now, retryAfterMs: request.lockAtMostForMs + retryStaggerMs(delivery) };
 }
 
 /**
  * Returns an extra retry delay, so that occurrences that were rejected together retry at different times. Schedulers
  * redeliver only a few times, so the retries shouldn't be wasted on another collision.
  */
-function turnsAheadMs({ step, ask: request }: Delivery): number {
-  const refused = "job" in request.task ? countRefusedOccurrences(step, request.task.job) : 0;
-  return Math.max(refused - 1, 0) * request.lockAtMostForMs;
+function retryStaggerMs({ step, ask: request }: Delivery): number {
+  const rejectedCount = "job" in request.task ? countRejectedOccurrences(step, request.task.job) : 0;
+  return Math.max(rejectedCount - 1, 0) * request.lockAtMostForMs;
 }
 
 function recordSkip({ step, ask: request, task }: Delivery, why: SkipReason): void {
   const { now } = step;
-  const line = { id: request.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
-  addRun(step, request, { ...line, state: "skipped" }, request.keepForMs);
+  const entry = { id: request.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
+  addRun(step, request, { ...entry, state: "skipped" }, request.keepForMs);
 }

@@ -1,16 +1,16 @@
 import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandContext } from "../database/database.ts";
 import { endRun } from "./history.ts";
 import type { HasEnded } from "./running-attempt.ts";
 import { findTask, runId } from "./task.ts";
 
-export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
-  const task = findTask(step, id);
+export function reopen(context: CommandContext, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
+  const task = findTask(context, id);
   if (!task) return "unknown";
   if (task.state === "succeeded" && !force) return "succeeded";
   if (task.state === "running") {
     if (!hasEnded(task)) return "running";
-    endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
+    endRun(context, id, runId(task.latest), { state: "abandoned", endedAt: context.now });
   }
   // If the task succeeded, increment the round so that a duplicate report of that success can't mark it as succeeded
   // again. Otherwise, keep the round so that the latest attempt can still report a success.
@@ -20,16 +20,16 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
   return "reopened";
 }
 
-const MAX_FORGETTING_CALLS = 16;
+const MAX_TRACKED_FORGET_CALLS = 16;
 
 /** Clears a `once` key. Returns false if it's running or its result doesn't match `fence`. */
-export function forget(step: Step, { once, id, fence }: ForgetAsk): boolean {
-  const task = findTask(step, { once });
+export function forget(context: CommandContext, { once, id, fence }: ForgetAsk): boolean {
+  const task = findTask(context, { once });
   // `forgottenBy` detects a retry of this call, which must not delete a result stored since the first try.
   if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
-  if (task.state === "running" && step.now < task.deadline) return false;
+  if (task.state === "running" && context.now < task.deadline) return false;
   if (fence !== undefined && task.latest.fence !== fence) return false;
-  task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_FORGETTING_CALLS);
+  task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_TRACKED_FORGET_CALLS);
   // Incrementing the round makes the cleared attempt's delayed requests stale.
   task.latest = { ...task.latest, round: task.latest.round + 1 };
   Object.assign(task, { state: "idle", attempts: 0, wasInterrupted: false, fingerprint: "" });

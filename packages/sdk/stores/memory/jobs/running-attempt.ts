@@ -1,5 +1,5 @@
 import { chooseLockName } from "../../../runs/commands/keys.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandContext } from "../database/database.ts";
 import { runId, type TaskState } from "./task.ts";
 
 // A killed process records no outcome. The only sign that its attempt is over is that the attempt no longer holds its
@@ -16,23 +16,23 @@ export interface RunningAttempt {
   readonly ageMs: number;
 }
 
-export interface Reading<Answer> {
-  readonly answer: Answer;
+export interface ReadResult<T> {
+  readonly answer: T;
   /** The attempts that `answer` assumes are running. */
   readonly running: readonly RunningAttempt[];
 }
 
-/** `lost` lists the IDs of attempts known to have lost their lease. */
-export function readRunning<Answer>(
-  { now }: Step,
-  lost: readonly string[],
-  read: (hasEnded: HasEnded) => Answer,
-): Reading<Answer> {
+/** `lostIds` lists the IDs of attempts known to have lost their lease. */
+export function readWithRunningAttempts<T>(
+  { now }: CommandContext,
+  lostIds: readonly string[],
+  read: (hasEnded: HasEnded) => T,
+): ReadResult<T> {
   const running: RunningAttempt[] = [];
   const reply = read((task) => {
     const lock = chooseLockName(task.id, task.lock);
     const id = `${runId(task.latest)} ${lock}`;
-    if (now >= task.deadline || lost.includes(id)) return true;
+    if (now >= task.deadline || lostIds.includes(id)) return true;
     running.push({ id, lock, fence: task.latest.fence, ageMs: now - (task.startedAt ?? 0) });
     return false;
   });

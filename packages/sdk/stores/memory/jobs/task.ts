@@ -1,6 +1,6 @@
 import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-commands.ts";
 import { fingerprintsDiffer } from "../../../runs/validate.ts";
-import { openTable, type Step } from "../database/database.ts";
+import { type CommandContext, openTable } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
 // A task is a job occurrence or a `once` key. Its attempts run one at a time under an ordinary lock, and its state
@@ -62,28 +62,28 @@ export interface TaskState {
 }
 
 /** How long a task outlives its attempt's deadline. */
-const SPARE_MS = 60_000;
+const DEADLINE_GRACE_MS = 60_000;
 
-export function findTask(step: Step, id: Task): TaskState | undefined {
-  return tasks(step).get(taskKey(id));
+export function findTask(context: CommandContext, id: Task): TaskState | undefined {
+  return tasksTable(context).get(taskKey(id));
 }
 
-export function saveTask(step: Step, task: TaskState, keepMs: number): void {
-  task.keptUntil = step.now + Math.max(keepMs, task.longestKeepMs);
-  tasks(step).set(taskKey(task.id), task);
+export function saveTask(context: CommandContext, task: TaskState, keepMs: number): void {
+  task.keptUntil = context.now + Math.max(keepMs, task.longestKeepMs);
+  tasksTable(context).set(taskKey(task.id), task);
 }
 
 /**
  * Keeps a task for at least `keepMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart the
  * `longestKeepMs` period.
  */
-export function keepTask(step: Step, task: TaskState, keepMs: number): void {
-  task.keptUntil = Math.max(task.keptUntil, step.now + keepMs);
-  tasks(step).set(taskKey(task.id), task);
+export function retainTask(context: CommandContext, task: TaskState, keepMs: number): void {
+  task.keptUntil = Math.max(task.keptUntil, context.now + keepMs);
+  tasksTable(context).set(taskKey(task.id), task);
 }
 
-function tasks(step: Step): Table<TaskState> {
-  return openTable(step, "tasks");
+function tasksTable(context: CommandContext): Table<TaskState> {
+  return openTable(context, "tasks");
 }
 
 function taskKey(id: Task): string {
@@ -99,19 +99,19 @@ export function parseTaskKey(key: string): Task {
  * Whether `fingerprint` conflicts with the task's. A failed or idle `once` key accepts any fingerprint, unless one of
  * its attempts was interrupted.
  */
-export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
-  const isFree =
+export function hasFingerprintConflict(task: TaskState, fingerprint: string): boolean {
+  const acceptsAnyFingerprint =
     "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
-  return !isFree && fingerprintsDiffer(task.fingerprint, fingerprint);
+  return !acceptsAnyFingerprint && fingerprintsDiffer(task.fingerprint, fingerprint);
 }
 
 /** The number of the last attempt that ended, which produced the task's result and error. */
-export function endedAttempt({ state, attempts }: TaskState): number {
+export function lastEndedAttempt({ state, attempts }: TaskState): number {
   return state === "running" ? attempts - 1 : attempts;
 }
 
 export function hasSharedResult(task: TaskState): boolean {
-  return task.sharedAttempt > 0 && task.sharedAttempt === endedAttempt(task);
+  return task.sharedAttempt > 0 && task.sharedAttempt === lastEndedAttempt(task);
 }
 
 export function startAttempt(
@@ -134,7 +134,7 @@ export function startAttempt(
   if ("once" in task.id || request.fingerprint !== "") task.fingerprint = request.fingerprint;
 }
 
-export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
+export function isRunningForCall(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
   return task.state === "running" && task.begunBy === id;
 }
 
@@ -142,22 +142,22 @@ export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boo
  * Stops counting the latest attempt, which never ran. Keeps the attempt's ID, so that its delayed requests are rejected
  * as stale.
  */
-export function discountAttempt(task: TaskState): void {
+export function rollBackAttempt(task: TaskState): void {
   task.attempts--;
   task.state = task.attempts > 0 ? "failed" : "idle";
 }
 
 /** How long to retain a task whose attempt may still be running. */
-export function runningKeepMs(request: {
+export function runningRetentionMs(request: {
   readonly keepForMs: number;
   readonly lockAtMostForMs: number;
 }): number {
-  return Math.max(request.keepForMs, request.lockAtMostForMs + SPARE_MS);
+  return Math.max(request.keepForMs, request.lockAtMostForMs + DEADLINE_GRACE_MS);
 }
 
-/** Negative if `one` is the earlier attempt, 0 if both are the same. */
-export function compareAttempts(one: AttemptId, other: AttemptId): number {
-  return one.fence - other.fence || one.round - other.round;
+/** Negative if `a` is the earlier attempt, 0 if both are the same. */
+export function compareAttempts(a: AttemptId, b: AttemptId): number {
+  return a.fence - b.fence || a.round - b.round;
 }
 
 export function runId({ fence, round }: AttemptId): string {

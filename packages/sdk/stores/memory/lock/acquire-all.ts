@@ -1,31 +1,39 @@
 import type { AcquireAllReply } from "../../../core/commands/replies.ts";
 import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/target.ts";
-import type { Step } from "../database/database.ts";
+import type { CommandContext } from "../database/database.ts";
 import { kindMismatch } from "../database/names.ts";
-import { describeBusy, findHolder, grant, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
-import { hasEnded, openLock, readLock } from "./lock.ts";
-import { advance } from "./queue.ts";
+import {
+  describeBusy,
+  extendLease,
+  findHolder,
+  grant,
+  hasCapacity,
+  nextFence,
+  raiseFence,
+} from "./holders.ts";
+import { hasAttemptEnded, openLock, readLock } from "./lock.ts";
+import { advanceLockState } from "./queue.ts";
 
 /**
  * Acquires all the mutexes if they're all free, and none otherwise. Never queues. They share one fencing token, so the
  * next acquisition of any of them gets a higher token.
  */
 export function acquireAll(
-  step: Step,
+  context: CommandContext,
   names: readonly string[],
   claim: Claim,
   terms: AttemptTerms,
 ): AcquireAllReply {
-  const { now } = step;
+  const { now } = context;
   let { owner } = claim;
   let fence = 0;
   for (const [index, name] of names.entries()) {
-    const lock = readLock(step, name);
+    const lock = readLock(context, name);
     if (lock.kind !== "mutex" && lock.kind !== "unused") throw kindMismatch(name, lock);
-    advance(step, lock);
-    if (hasEnded(lock, claim.attempt, now)) return { status: "ended" };
+    advanceLockState(context, lock);
+    if (hasAttemptEnded(lock, claim.attempt, now)) return { status: "ended" };
     const holder = findHolder(lock, claim.attempt);
-    if (!holder && !hasRoom(lock, 1, 1, now))
+    if (!holder && !hasCapacity(lock, 1, 1, now))
       return { status: "held", blocked: index, ...describeBusy(lock, now), serverNow: now };
     // A retry, possibly from another process, keeps the lease's original owner.
     owner = holder?.owner ?? owner;
@@ -34,11 +42,11 @@ export function acquireAll(
 
   for (const name of names) {
     const request = { target: mutex(name), claim: { ...claim, owner }, terms };
-    const lock = openLock(step, request.target);
+    const lock = openLock(context, request.target);
     const holder = findHolder(lock, claim.attempt) ?? grant(lock, request, terms.ttlMs, now);
-    prolong(holder, terms.ttlMs, now);
+    extendLease(holder, terms.ttlMs, now);
     raiseFence(lock, holder, fence);
-    advance(step, lock);
+    advanceLockState(context, lock);
   }
   return {
     status: "granted",

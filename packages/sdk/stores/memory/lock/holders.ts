@@ -1,6 +1,6 @@
 import type { Busy } from "../../../core/commands/replies.ts";
 import type { Claim } from "../../../core/commands/target.ts";
-import { type Holder, type Lock, type Request, remember } from "./lock.ts";
+import { type Holder, type Lock, type LockRequest, recordRequestOutcome } from "./lock.ts";
 
 export function findHolder(lock: Lock, attempt: string): Holder | undefined {
   return lock.holders.find((holder) => holder.attempt === attempt);
@@ -15,7 +15,7 @@ export function usedWeight(lock: Lock): number {
   return lock.holders.reduce((sum, { weight }) => sum + weight, 0);
 }
 
-export function hasRoom(lock: Lock, weight: number, capacity: number, now: number): boolean {
+export function hasCapacity(lock: Lock, weight: number, capacity: number, now: number): boolean {
   return lock.closedUntil <= now && usedWeight(lock) + weight <= capacity;
 }
 
@@ -30,7 +30,12 @@ export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
   lock.fence = Math.max(lock.fence, fence);
 }
 
-export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: number, now: number): Holder {
+export function grant(
+  lock: Lock,
+  { target, claim, terms }: LockRequest,
+  leaseMs: number,
+  now: number,
+): Holder {
   lock.fence = nextFence(lock, now);
   lock.firstFence ||= lock.fence;
   lock.closedUntil = 0;
@@ -50,7 +55,7 @@ export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: nu
 }
 
 /** Extends a lease to `ttlMs` from now. Never shortens it, so duplicate or delayed requests are harmless. */
-export function prolong(holder: Holder, ttlMs: number, now: number): void {
+export function extendLease(holder: Holder, ttlMs: number, now: number): void {
   holder.expiresAt = Math.max(holder.expiresAt, now + ttlMs);
   holder.isReserved = false;
 }
@@ -58,7 +63,7 @@ export function prolong(holder: Holder, ttlMs: number, now: number): void {
 export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken", now: number): void {
   lock.usedAt = Math.max(lock.usedAt, Math.min(holder.expiresAt, now));
   lock.holders = lock.holders.filter((other) => other !== holder);
-  remember(lock, holder.attempt, outcome);
+  recordRequestOutcome(lock, holder.attempt, outcome);
 }
 
 /** The lock stays unavailable for the duration of any lock delay. */
@@ -72,14 +77,14 @@ export function expireLeases(lock: Lock, now: number): Holder[] {
   return expired;
 }
 
-export function byExpiry(holders: readonly Holder[]): Holder[] {
+export function sortByExpiry(holders: readonly Holder[]): Holder[] {
   return [...holders].sort((a, b) => a.expiresAt - b.expiresAt || a.fence - b.fence);
 }
 
 /** When capacity may free up without a release: when the lock delay ends or the next lease expires. */
 export function freeAt(lock: Lock, now: number): number {
   if (lock.closedUntil > now) return lock.closedUntil;
-  return byExpiry(lock.holders)[0]?.expiresAt ?? now;
+  return sortByExpiry(lock.holders)[0]?.expiresAt ?? now;
 }
 
 export function describeBusy(lock: Lock, now: number): Busy {

@@ -4,25 +4,25 @@ import type { ListedLock } from "../../../core/commands/records.ts";
 import type { HolderReply, InspectReply, WaiterReply } from "../../../core/commands/replies.ts";
 import type { AttemptTerms } from "../../../core/commands/target.ts";
 import type { Json } from "../../../core/types.ts";
-import type { Step } from "../database/database.ts";
-import { byExpiry, usedWeight } from "./holders.ts";
+import type { CommandContext } from "../database/database.ts";
+import { sortByExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
-import { advance, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
+import { advanceLockState, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
 
-export function inspect(step: Step, name: string, limit: number): InspectReply {
-  const lock = readLock(step, name);
-  advance(step, lock);
+export function inspect(context: CommandContext, name: string, limit: number): InspectReply {
+  const lock = readLock(context, name);
+  advanceLockState(context, lock);
   const queue = listQueue(lock);
   return {
     kind: lock.kind,
     capacity: lock.capacity,
     used: usedWeight(lock),
     fence: lock.fence,
-    serverNow: step.now,
-    closedUntil: lock.closedUntil > step.now ? lock.closedUntil : 0,
+    serverNow: context.now,
+    closedUntil: lock.closedUntil > context.now ? lock.closedUntil : 0,
     waiting: queue.length,
-    holders: byExpiry(lock.holders).slice(0, limit).map(describeHolder),
-    waiters: queue.slice(0, limit).map((waiter) => describeWaiter(step, waiter)),
+    holders: sortByExpiry(lock.holders).slice(0, limit).map(describeHolder),
+    waiters: queue.slice(0, limit).map((waiter) => describeWaiter(context, waiter)),
   };
 }
 
@@ -31,7 +31,7 @@ function describeHolder({ attempt, expiresAt, fence, weight, mode, terms, renewe
   return { hash: hashAttempt(attempt), expiry: expiresAt, fence, weight, mode, metadata, renewedAt };
 }
 
-function describeWaiter(step: Step, waiter: Waiter): WaiterReply {
+function describeWaiter(context: CommandContext, waiter: Waiter): WaiterReply {
   const { claim, since, target, terms } = waiter;
   return {
     hash: hashAttempt(claim.attempt),
@@ -39,15 +39,15 @@ function describeWaiter(step: Step, waiter: Waiter): WaiterReply {
     weight: target.weight,
     mode: target.mode,
     metadata: parseMetadata(terms),
-    gone: hasTimedOut(waiter, step.now) || isAbsent(step, waiter),
+    gone: hasTimedOut(waiter, context.now) || isAbsent(context, waiter),
   };
 }
 
 /** Returns a list entry, or `undefined` if the name isn't a lock. Hides expired leases without modifying anything. */
-export function summarize(step: Step, name: string): ListedLock | undefined {
-  const lock = findLock(step, name);
+export function summarize(context: CommandContext, name: string): ListedLock | undefined {
+  const lock = findLock(context, name);
   if (!lock || lock.kind === "unused") return undefined;
-  const holders = byExpiry(lock.holders).filter(({ expiresAt }) => expiresAt > step.now);
+  const holders = sortByExpiry(lock.holders).filter(({ expiresAt }) => expiresAt > context.now);
   const [first] = holders;
   return {
     name,
@@ -57,7 +57,7 @@ export function summarize(step: Step, name: string): ListedLock | undefined {
     holders: holders.length,
     waiting: listQueue(lock).length,
     lastFence: lock.fence,
-    serverNow: step.now,
+    serverNow: context.now,
     holder: first && {
       hash: hashAttempt(first.attempt),
       since: Math.floor(first.fence / 1000),

@@ -1,15 +1,23 @@
 import type { ConvertReply } from "../../../core/commands/replies.ts";
 import type { Claim, Target } from "../../../core/commands/target.ts";
 import type { LeaseMode } from "../../../core/types.ts";
-import type { Step } from "../database/database.ts";
-import { kindMismatch, names } from "../database/names.ts";
-import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";
-import { findLock, type Holder, KEEP_MS, type Lock, openLock, readLock } from "./lock.ts";
-import { advance, leaveQueue } from "./queue.ts";
+import type { CommandContext } from "../database/database.ts";
+import { kindMismatch, namesTable } from "../database/names.ts";
+import {
+  endLease,
+  expireLeases,
+  extendLease,
+  findOwnLease,
+  hasCapacity,
+  nextFence,
+  raiseFence,
+} from "./holders.ts";
+import { findLock, type Holder, type Lock, openLock, RETENTION_MS, readLock } from "./lock.ts";
+import { advanceLockState, leaveQueue } from "./queue.ts";
 
 // Commands that follow `acquire`. Each may arrive twice or late.
 
-export interface Extension extends Claim {
+export interface LeaseExtension extends Claim {
   readonly name: string;
   readonly ttlMs: number;
   /** Raises the lock's fencing token to match a multi-lock lease whose locks were acquired one at a time. */
@@ -17,17 +25,17 @@ export interface Extension extends Claim {
 }
 
 /** Returns the lease's remaining milliseconds, or 0 if it isn't held. */
-export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extension): number {
-  const lock = findLock(step, name);
+export function extend(context: CommandContext, { name, ttlMs, minFence, ...claim }: LeaseExtension): number {
+  const lock = findLock(context, name);
   if (!lock) return 0;
-  advance(step, lock);
+  advanceLockState(context, lock);
   const holder = findOwnLease(lock, claim);
   if (!holder) return 0;
-  prolong(holder, ttlMs, step.now);
+  extendLease(holder, ttlMs, context.now);
   if (minFence) raiseFence(lock, holder, minFence);
-  else holder.renewedAt = step.now;
-  advance(step, lock);
-  return holder.expiresAt - step.now;
+  else holder.renewedAt = context.now;
+  advanceLockState(context, lock);
+  return holder.expiresAt - context.now;
 }
 
 /**
@@ -35,28 +43,28 @@ export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extensio
  * removed it yet, it's released normally, without a lock delay. That's safe because nobody else has held the lock
  * since, and the holder has stopped working.
  */
-export function release(step: Step, name: string, claim: Claim): boolean {
-  const lock = findLock(step, name);
+export function release(context: CommandContext, name: string, claim: Claim): boolean {
+  const lock = findLock(context, name);
   if (!lock) return false;
   const holder = findOwnLease(lock, claim);
-  if (holder) endLease(lock, holder, "released", step.now);
+  if (holder) endLease(lock, holder, "released", context.now);
   const isReleased = lock.outcomes.get(claim.attempt) === "released";
-  if (lock.waiters.length > 0) advance(step, lock);
+  if (lock.waiters.length > 0) advanceLockState(context, lock);
   return isReleased;
 }
 
 /** Undoes an attempt that gave up: releases its lease, dequeues it, and rejects its delayed requests. */
-export function cancel(step: Step, target: Target, claim: Claim): void {
-  if (names(step).get(target.name)?.kind === "latch") return;
+export function cancel(context: CommandContext, target: Target, claim: Claim): void {
+  if (namesTable(context).get(target.name)?.kind === "latch") return;
   // Create the lock if needed, to record the cancellation.
-  const known = findLock(step, target.name);
-  const lock = known && known.kind !== "unused" ? known : openLock(step, target);
+  const existingLock = findLock(context, target.name);
+  const lock = existingLock && existingLock.kind !== "unused" ? existingLock : openLock(context, target);
   const holder = findOwnLease(lock, claim);
-  if (holder) endLease(lock, holder, "released", step.now);
+  if (holder) endLease(lock, holder, "released", context.now);
   leaveQueue(lock, claim.attempt);
-  lock.cancelled.set(claim.attempt, step.now + KEEP_MS);
-  lock.usedAt = step.now;
-  advance(step, lock);
+  lock.cancelled.set(claim.attempt, context.now + RETENTION_MS);
+  lock.usedAt = context.now;
+  advanceLockState(context, lock);
 }
 
 export interface Conversion {
@@ -67,15 +75,22 @@ export interface Conversion {
 }
 
 /** Atomically downgrades the writer to a reader, or upgrades the only reader to the writer. */
-export function convert(step: Step, name: string, claim: Claim, conversion: Conversion): ConvertReply {
-  const lock = readLock(step, name);
-  expireLeases(lock, step.now);
+export function convert(
+  context: CommandContext,
+  name: string,
+  claim: Claim,
+  conversion: Conversion,
+): ConvertReply {
+  const lock = readLock(context, name);
+  expireLeases(lock, context.now);
   const holder = findOwnLease(lock, claim);
-  const isOtherKind = holder && lock.kind !== "readwrite";
+  const isKindMismatch = holder && lock.kind !== "readwrite";
   const reply =
-    holder && !isOtherKind ? convertLease(lock, holder, conversion, step.now) : ({ status: "lost" } as const);
-  advance(step, lock);
-  if (isOtherKind) throw kindMismatch(name, lock);
+    holder && !isKindMismatch
+      ? convertLease(lock, holder, conversion, context.now)
+      : ({ status: "lost" } as const);
+  advanceLockState(context, lock);
+  if (isKindMismatch) throw kindMismatch(name, lock);
   return reply;
 }
 
@@ -86,8 +101,8 @@ function convertLease(
   now: number,
 ): ConvertReply {
   if (holder.fence === fence) {
-    const moreWeight = weight - holder.weight;
-    if (moreWeight > 0 && !hasRoom(lock, moreWeight, lock.capacity, now)) return { status: "refused" };
+    const extraWeight = weight - holder.weight;
+    if (extraWeight > 0 && !hasCapacity(lock, extraWeight, lock.capacity, now)) return { status: "refused" };
     holder.mode = mode;
     holder.weight = weight;
     raiseFence(lock, holder, nextFence(lock, now));

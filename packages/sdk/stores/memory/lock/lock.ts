@@ -1,7 +1,7 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
 import type { LeaseMode } from "../../../core/types.ts";
-import type { Step } from "../database/database.ts";
-import { kindMismatch, names } from "../database/names.ts";
+import type { CommandContext } from "../database/database.ts";
+import { kindMismatch, namesTable } from "../database/names.ts";
 
 // All lock kinds share one state machine: a lock has a capacity, each holder uses its weight of that capacity, and
 // other callers queue. A mutex has capacity 1, a semaphore's capacity is its permit count, and a writer weighs as much
@@ -36,7 +36,7 @@ export interface Lock {
 }
 
 /** An attempt's parameters, which are the same in all its requests. */
-export interface Request {
+export interface LockRequest {
   readonly target: Target;
   readonly claim: Claim;
   readonly terms: AttemptTerms;
@@ -53,7 +53,7 @@ export interface Holder extends Claim {
   readonly terms: AttemptTerms;
 }
 
-export interface Waiter extends Request {
+export interface Waiter extends LockRequest {
   readonly since: number;
   /** The capacity that limits this waiter. */
   capacity: number;
@@ -72,12 +72,12 @@ export interface Waiter extends Request {
 export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized";
 
 /** How long unused locks and canceled attempts are retained. */
-export const KEEP_MS = 60_000;
+export const RETENTION_MS = 60_000;
 const MAX_OUTCOMES = 16;
 
-export function findLock(step: Step, name: string): Lock | undefined {
-  const found = names(step).get(name);
-  return found?.kind === "latch" ? undefined : (found as Lock | undefined);
+export function findLock(context: CommandContext, name: string): Lock | undefined {
+  const record = namesTable(context).get(name);
+  return record?.kind === "latch" ? undefined : (record as Lock | undefined);
 }
 
 /**
@@ -85,11 +85,11 @@ export function findLock(step: Step, name: string): Lock | undefined {
  *
  * @throws HoldfastError `kind-mismatch` if the name belongs to a latch.
  */
-export function readLock(step: Step, name: string): Lock {
-  const found = names(step).get(name);
-  if (found?.kind === "latch") throw kindMismatch(name, found);
-  const lock = (found as Lock | undefined) ?? unusedLock(step.now);
-  lock.fence ||= fenceAhead(step, name);
+export function readLock(context: CommandContext, name: string): Lock {
+  const record = namesTable(context).get(name);
+  if (record?.kind === "latch") throw kindMismatch(name, record);
+  const lock = (record as Lock | undefined) ?? createUnusedLock(context.now);
+  lock.fence ||= lastFenceIfAheadOfClock(context, name);
   return lock;
 }
 
@@ -98,23 +98,23 @@ export function readLock(step: Step, name: string): Lock {
  *
  * @throws HoldfastError `kind-mismatch` if the name is in use as a different kind.
  */
-export function openLock(step: Step, { name, kind, capacity }: Target): Lock {
-  const lock = readLock(step, name);
+export function openLock(context: CommandContext, { name, kind, capacity }: Target): Lock {
+  const lock = readLock(context, name);
   if (lock.kind === "unused") {
     Object.assign(lock, { kind, capacity });
-    names(step).set(name, lock);
-    step.database.keepFence(step, name, lock);
+    namesTable(context).set(name, lock);
+    context.database.keepFence(context, name, lock);
   }
   if (lock.kind !== kind) throw kindMismatch(name, lock);
   return lock;
 }
 
-export function remember(lock: Lock, attempt: string, outcome: Outcome): void {
+export function recordRequestOutcome(lock: Lock, attempt: string, outcome: Outcome): void {
   lock.outcomes = new Map([...lock.outcomes, [attempt, outcome] as const].slice(-MAX_OUTCOMES));
 }
 
 /** Whether the attempt must not acquire the lock again, because its lease ended or it was canceled. */
-export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
+export function hasAttemptEnded(lock: Lock, attempt: string, now: number): boolean {
   return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
 }
 
@@ -124,13 +124,13 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
  * Tokens are based on the clock, and the clock moves backward after every test that advances fake timers. Continuing
  * from the last token ensures that tokens still increase.
  */
-function fenceAhead(step: Step, name: string): number {
-  const fence = step.database.lastFence(step, name);
-  return fence >= step.now * 1000 ? fence : 0;
+function lastFenceIfAheadOfClock(context: CommandContext, name: string): number {
+  const fence = context.database.lastFence(context, name);
+  return fence >= context.now * 1000 ? fence : 0;
 }
 
-function unusedLock(now: number): Lock {
-  return withLifetime({
+function createUnusedLock(now: number): Lock {
+  return withComputedExpiry({
     kind: "unused",
     capacity: 1,
     isResized: false,
@@ -145,14 +145,14 @@ function unusedLock(now: number): Lock {
   });
 }
 
-export function withLifetime(state: Omit<Lock, "keptUntil">): Lock {
+export function withComputedExpiry(state: Omit<Lock, "keptUntil">): Lock {
   return {
     ...state,
     get keptUntil() {
       let latest = Math.max(this.usedAt, this.closedUntil);
       for (const { expiresAt, terms } of this.holders)
         latest = Math.max(latest, expiresAt + terms.lockDelayMs);
-      return latest + KEEP_MS;
+      return latest + RETENTION_MS;
     },
   };
 }

@@ -1,7 +1,7 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
 import type { Connection, Send } from "../store/connection.ts";
 import { watchErrors } from "../store/connection-errors.ts";
-import { ALREADY_SUBSCRIBED } from "../store/send.ts";
+import { SUBSCRIBER_MODE_MESSAGE } from "../store/send.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
@@ -98,8 +98,8 @@ function checkIoredis(client: IoredisClient): Ioredis {
 
 function ioredisConnection(client: Ioredis): Connection {
   const isReady = () => client.status === "ready";
-  const { connectionError, rejectIfRefused } = watchErrors(client, isReady);
-  const send = sender(client);
+  const { connectionError, rejectOnAuthError } = watchErrors(client, isReady);
+  const send = createSender(client);
   return {
     maker: "ioredisStore",
     // With Sentinel or a Unix socket, the options contain an unused default host.
@@ -107,19 +107,19 @@ function ioredisConnection(client: Ioredis): Connection {
     port: client.options.port,
     isCluster: client.isCluster === true,
     keyPrefix: String(client.options.keyPrefix ?? ""),
-    unusable() {
+    unusableReason() {
       // ioredis stays "reconnecting" forever if it is disconnected while it waits to reconnect.
       if (client.status === "end" || (client.status === "reconnecting" && client.manuallyClosing))
         return "the client is closed: quit() or disconnect() was called, or retryStrategy gave up. Create a new one.";
-      if (client.mode === "subscriber") return ALREADY_SUBSCRIBED;
+      if (client.mode === "subscriber") return SUBSCRIBER_MODE_MESSAGE;
       if (client.mode === "monitor") return "the client is in monitor mode; give the store its own client.";
       return undefined;
     },
     connectionError,
-    send: (command, signal) => rejectIfRefused(send(command, signal)),
-    sendTogether: client.isCluster
+    send: (command, signal) => rejectOnAuthError(send(command, signal)),
+    sendBatch: client.isCluster
       ? "a Cluster may send WAIT and the script on different connections, and resends both after a redirect. Omit acks, or use a Redis client for a single primary."
-      : (commands) => rejectIfRefused(sendTogether(client, commands)),
+      : (commands) => rejectOnAuthError(sendBatch(client, commands)),
     masters: async () => (client.isCluster ? listMasters(client as IoredisCluster) : [send]),
     openSubscriber: (events) => openIoredisSubscriber(client, events),
   };
@@ -129,26 +129,26 @@ function ioredisConnection(client: Ioredis): Connection {
  * Sends commands through the client's built-in functions, which add the key prefix and pick the server. `client.call`
  * would use auto-pipelining, making each command wait for others.
  */
-function sender(client: Ioredis): Send {
+function createSender(client: Ioredis): Send {
   // Cache the functions, because `createBuiltinCommand` creates two new ones on every call.
-  const functions = new Map<string, ReturnType<Ioredis["createBuiltinCommand"]>["buffer"]>();
+  const commandCache = new Map<string, ReturnType<Ioredis["createBuiltinCommand"]>["buffer"]>();
   return ([name = "", ...args]) => {
-    const run = functions.get(name) ?? client.createBuiltinCommand(name.toLowerCase()).buffer;
-    functions.set(name, run);
-    return (run.apply(client, args) as Promise<unknown>).then(decode);
+    const commandFn = commandCache.get(name) ?? client.createBuiltinCommand(name.toLowerCase()).buffer;
+    commandCache.set(name, commandFn);
+    return (commandFn.apply(client, args) as Promise<unknown>).then(decode);
   };
 }
 
 /** Uses a pipeline because, after a dropped connection, ioredis resends either all of it or none of it. */
-async function sendTogether(
+async function sendBatch(
   client: Ioredis,
   commands: readonly (readonly string[])[],
 ): Promise<PromiseSettledResult<unknown>[]> {
   const pipeline = client.pipeline();
   for (const [name = "", ...args] of commands)
     client.createBuiltinCommand(name.toLowerCase()).buffer.call(pipeline, ...args);
-  const rows = await pipeline.exec();
-  return rows.map(([reason, reply]) =>
+  const results = await pipeline.exec();
+  return results.map(([reason, reply]) =>
     reason ? { status: "rejected", reason } : { status: "fulfilled", value: decode(reply) },
   );
 }
@@ -166,7 +166,7 @@ function decode(reply: unknown): unknown {
 async function listMasters(cluster: IoredisCluster): Promise<Send[]> {
   const masters = (await listReadyMasters(cluster)).map((node) => {
     const { host, port } = node.options;
-    return { address: `${host}:${port}`, send: sender(node) };
+    return { address: `${host}:${port}`, send: createSender(node) };
   });
   return masters.sort((a, b) => (a.address < b.address ? -1 : 1)).map(({ send }) => send);
 }
@@ -191,24 +191,24 @@ async function openIoredisSubscriber(
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
   const nodes = client.isCluster ? await listReadyMasters(client as IoredisCluster) : [client as IoredisNode];
-  const own = await tryServers(nodes, connect);
-  own.on("close", onClose);
-  own.on("message", onMessage as never);
+  const connection = await tryServers(nodes, connect);
+  connection.on("close", onClose);
+  connection.on("message", onMessage as never);
   return {
-    subscribe: (channel) => own.subscribe(channel),
-    unsubscribe: (channel) => void own.unsubscribe(channel).catch(() => {}),
-    close: () => own.disconnect(),
+    subscribe: (channel) => connection.subscribe(channel),
+    unsubscribe: (channel) => void connection.unsubscribe(channel).catch(() => {}),
+    close: () => connection.disconnect(),
   };
 }
 
 async function connect(node: IoredisNode): Promise<IoredisNode> {
-  const own = node.duplicate(SUBSCRIBER_OPTIONS);
+  const connection = node.duplicate(SUBSCRIBER_OPTIONS);
   // Without this listener, ioredis writes errors to the console.
-  own.on("error", () => {});
+  connection.on("error", () => {});
   // Don't let this connection keep the process alive. A waiter's timer does that.
-  own.on("connect", () => own.stream?.unref?.());
-  await own.connect();
-  return own;
+  connection.on("connect", () => connection.stream?.unref?.());
+  await connection.connect();
+  return connection;
 }
 
 async function listReadyMasters(cluster: IoredisCluster): Promise<IoredisNode[]> {

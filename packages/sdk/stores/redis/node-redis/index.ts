@@ -1,5 +1,5 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import type { Connection, Send, SendTogether } from "../store/connection.ts";
+import type { Connection, Send, SendBatch } from "../store/connection.ts";
 import { watchErrors } from "../store/connection-errors.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
@@ -41,7 +41,7 @@ export type NodeRedisStoreOptions = StoreTiming;
  * ```
  */
 export function nodeRedisStore(client: NodeRedisClient, options: NodeRedisStoreOptions = {}): Store {
-  return tcpStore(nodeRedisConnection(client, detectKind(client)), options);
+  return tcpStore(nodeRedisConnection(client, createAdapter(client)), options);
 }
 
 interface CommandOptions {
@@ -66,7 +66,7 @@ interface NodeRedisNode extends NodeRedisClient {
 }
 
 interface NodeRedisPool extends NodeRedisClient {
-  execute<T>(use: (client: NodeRedisNode) => T | Promise<T>): Promise<T>;
+  execute<T>(fn: (client: NodeRedisNode) => T | Promise<T>): Promise<T>;
 }
 
 interface Master {
@@ -79,11 +79,11 @@ interface NodeRedisCluster extends NodeRedisClient {
   nodeClient(master: Master): Promise<NodeRedisNode> | NodeRedisNode;
 }
 
-interface Kind {
+interface ClientAdapter {
   /** Does not add the key prefix. */
   readonly send: Send;
   /** See {@link Connection}. */
-  readonly sendTogether: SendTogether | string;
+  readonly sendBatch: SendBatch | string;
   /** Clusters only. */
   masters?(): Promise<readonly Send[]>;
   /** Opens a subscriber connection. Sentinel clients have no connection to duplicate, so their waiters poll. */
@@ -91,19 +91,20 @@ interface Kind {
 }
 
 /** @throws HoldfastError `invalid-argument` if this isn't a node-redis client. */
-function detectKind(client: NodeRedisClient): Kind {
-  const has = (name: string) =>
+function createAdapter(client: NodeRedisClient): ClientAdapter {
+  const hasMethod = (name: string) =>
     typeof (client as unknown as Record<string, unknown> | null | undefined)?.[name] === "function";
   // Requiring `destroy` rules out version 4, which would send commands after they've timed out.
-  if (typeof client?.isOpen === "boolean" && has("sendCommand") && has("destroy")) {
-    if (has("nodeClient")) return ofCluster(client as NodeRedisCluster);
-    if (has("getMasterNode"))
+  if (typeof client?.isOpen === "boolean" && hasMethod("sendCommand") && hasMethod("destroy")) {
+    if (hasMethod("nodeClient")) return clusterAdapter(client as NodeRedisCluster);
+    if (hasMethod("getMasterNode"))
       return {
         send: (command, signal) => client.sendCommand(false, command, createCommandOptions(signal)),
-        sendTogether: severalConnections("createSentinel"),
+        sendBatch: multipleConnectionsReason("createSentinel"),
       };
-    if (has("execute")) return ofNodes(client, (use) => (client as NodeRedisPool).execute(use));
-    if (has("duplicate")) return ofNodes(client, async (use) => use(client as NodeRedisNode));
+    if (hasMethod("execute"))
+      return singleServerAdapter(client, (fn) => (client as NodeRedisPool).execute(fn));
+    if (hasMethod("duplicate")) return singleServerAdapter(client, async (fn) => fn(client as NodeRedisNode));
   }
   throw wrongClient(
     "nodeRedisStore needs a node-redis client (v5 or newer): nodeRedisStore(await createClient({ url }).connect())",
@@ -111,29 +112,29 @@ function detectKind(client: NodeRedisClient): Kind {
   );
 }
 
-function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
-  const { send, sendTogether, masters, connect } = kind;
+function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): Connection {
+  const { send, sendBatch, masters, connect } = adapter;
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
   const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
   const isReady = () => (client as { isReady?: boolean }).isReady !== false;
-  const { connectionError, rejectIfRefused } = watchErrors(client, isReady);
+  const { connectionError, rejectOnAuthError } = watchErrors(client, isReady);
   return {
     maker: "nodeRedisStore",
     host: socket?.host,
     port: socket?.port,
     isCluster: masters !== undefined,
     keyPrefix,
-    unusable: () =>
+    unusableReason: () =>
       client.isOpen
         ? undefined
         : "the client is not connected: await client.connect() first, and close it after the last release.",
     connectionError,
-    send: (command, signal) => rejectIfRefused(send(withPrefix(keyPrefix, command), signal)),
-    sendTogether:
-      typeof sendTogether === "string"
-        ? sendTogether
+    send: (command, signal) => rejectOnAuthError(send(withPrefix(keyPrefix, command), signal)),
+    sendBatch:
+      typeof sendBatch === "string"
+        ? sendBatch
         : ([script = [], ...others], signal) =>
-            rejectIfRefused(sendTogether([withPrefix(keyPrefix, script), ...others], signal)),
+            rejectOnAuthError(sendBatch([withPrefix(keyPrefix, script), ...others], signal)),
     masters: masters ?? (async () => [send]),
     ...(connect && { openSubscriber: (events) => openNodeRedisSubscriber(connect, events) }),
   };
@@ -147,7 +148,7 @@ function createCommandOptions(signal: () => AbortSignal, chainId?: symbol): Comm
   return { abortSignal: signal(), typeMapping: {}, timeout: undefined, asap: false, chainId };
 }
 
-function ofCluster(cluster: NodeRedisCluster): Kind {
+function clusterAdapter(cluster: NodeRedisCluster): ClientAdapter {
   const sendTo =
     (master: Master): Send =>
     async (command, signal) =>
@@ -155,12 +156,13 @@ function ofCluster(cluster: NodeRedisCluster): Kind {
   const formatAddress = ({ host, port }: Master) => `${host}:${port}`;
   return {
     send(command, signal) {
-      const [, , keys, first] = command;
-      if (keys !== "0") return cluster.sendCommand(first, false, command, createCommandOptions(signal));
+      const [, , keyCount, firstKey] = command;
+      if (keyCount !== "0")
+        return cluster.sendCommand(firstKey, false, command, createCommandOptions(signal));
       // A keyless script may write, so don't let the client route it to a read-only replica.
       return sendTo(cluster.masters[0] as Master)(command, signal);
     },
-    sendTogether: severalConnections("createCluster"),
+    sendBatch: multipleConnectionsReason("createCluster"),
     masters: async () =>
       [...cluster.masters].sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1)).map(sendTo),
     // Any master works because messages are broadcast to all nodes.
@@ -169,22 +171,22 @@ function ofCluster(cluster: NodeRedisCluster): Kind {
 }
 
 /** Handles a single connection or a pool. `execute` passes a connection to its callback. */
-function ofNodes(client: NodeRedisClient, execute: NodeRedisPool["execute"]): Kind {
+function singleServerAdapter(client: NodeRedisClient, execute: NodeRedisPool["execute"]): ClientAdapter {
   return {
     send: (command, signal) => client.sendCommand(command, createCommandOptions(signal)),
-    sendTogether(commands, signal) {
+    sendBatch(commands, signal) {
       // Sharing a chain ID prevents the remaining commands from being sent on a new connection if this one drops.
-      const chain = createCommandOptions(signal, Symbol("script and wait"));
+      const chainOptions = createCommandOptions(signal, Symbol("script and wait"));
       return execute((node) =>
-        Promise.allSettled(commands.map((command) => node.sendCommand(command, chain))),
+        Promise.allSettled(commands.map((command) => node.sendCommand(command, chainOptions))),
       );
     },
     connect: async () => connect(await execute((node) => node)),
   };
 }
 
-function severalConnections(maker: string): string {
-  return `a ${maker} client may send WAIT and the script on different connections; use createClient with the primary's address.`;
+function multipleConnectionsReason(factoryName: string): string {
+  return `a ${factoryName} client may send WAIT and the script on different connections; use createClient with the primary's address.`;
 }
 
 /** Adds the client's key prefix, since `sendCommand` does not. */
@@ -198,22 +200,22 @@ async function openNodeRedisSubscriber(
   connect: () => Promise<NodeRedisNode>,
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
-  const own = await connect();
+  const connection = await connect();
   // With `reconnectStrategy: false`, every error closes the connection.
-  own.on("error", onClose);
-  own.on("end", onClose);
+  connection.on("error", onClose);
+  connection.on("end", onClose);
   const listener = (message: string, channel: string) => onMessage(channel, message);
   return {
-    subscribe: (channel) => own.subscribe(channel, listener),
+    subscribe: (channel) => connection.subscribe(channel, listener),
     // Pass `listener`, or node-redis would also drop any new subscription to this channel made while the UNSUBSCRIBE is
     // pending.
-    unsubscribe: (channel) => void own.unsubscribe(channel, listener).catch(() => {}),
-    close: () => own.destroy(),
+    unsubscribe: (channel) => void connection.unsubscribe(channel, listener).catch(() => {}),
+    close: () => connection.destroy(),
   };
 }
 
 async function connect(client: NodeRedisNode): Promise<NodeRedisNode> {
-  const own = client.duplicate({
+  const connection = client.duplicate({
     socket: { ...client.options?.socket, reconnectStrategy: false },
     clientSideCache: undefined,
     commandOptions: undefined,
@@ -221,14 +223,14 @@ async function connect(client: NodeRedisNode): Promise<NodeRedisNode> {
     readonly: false,
   });
   // Without this listener, an error would crash the process.
-  own.on("error", () => {});
+  connection.on("error", () => {});
   // Don't let this connection keep the process alive. A waiter's timer does that.
-  own.unref();
+  connection.unref();
   try {
-    await own.connect();
-    return own;
+    await connection.connect();
+    return connection;
   } catch (error) {
-    own.destroy();
+    connection.destroy();
     throw error;
   }
 }

@@ -20,7 +20,7 @@ interface ErrorWatcher {
 /** One store's view of the watcher. A client that's ready has no error to report. */
 interface ConnectionErrors {
   connectionError(): Error | undefined;
-  rejectIfRefused<T>(reply: Promise<T>): Promise<T>;
+  rejectOnAuthError<T>(reply: Promise<T>): Promise<T>;
 }
 
 const watchers = new WeakMap<object, ErrorWatcher>();
@@ -38,44 +38,44 @@ export function watchErrors(client: object, isReady: () => boolean): ConnectionE
   watchers.set(key, watcher);
   return {
     connectionError: () => (isReady() ? undefined : watcher.latest),
-    rejectIfRefused: (reply) => (isReady() ? reply : watcher.failFast(reply)),
+    rejectOnAuthError: (reply) => (isReady() ? reply : watcher.failFast(reply)),
   };
 }
 
 function createWatcher(client: Emitter): ErrorWatcher {
-  const waiting = new Set<(reason: unknown) => void>();
+  const pendingRejects = new Set<(reason: unknown) => void>();
   const watcher: ErrorWatcher = {
     latest: undefined,
     failFast: (reply) =>
       new Promise((resolve, reject) => {
-        if (waiting.size === 0) client.on("error", onError);
-        waiting.add(reject);
-        const settled = () => {
-          waiting.delete(reject);
-          if (waiting.size === 0) client.off("error", onError);
+        if (pendingRejects.size === 0) client.on("error", onError);
+        pendingRejects.add(reject);
+        const onSettled = () => {
+          pendingRejects.delete(reject);
+          if (pendingRejects.size === 0) client.off("error", onError);
         };
-        reply.finally(settled).then(resolve, reject);
+        reply.finally(onSettled).then(resolve, reject);
       }),
   };
 
   /** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
-  function noteError(error: unknown): void {
-    const reason = nodeErrorOf(error);
+  function recordError(error: unknown): void {
+    const reason = unwrapNodeError(error);
     if (typeof reason?.code === "string" && !("command" in reason)) watcher.latest = reason;
   }
 
   function onError(error: unknown): void {
-    noteError(error);
-    const reason = nodeErrorOf(error);
+    recordError(error);
+    const reason = unwrapNodeError(error);
     if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
-      for (const fail of waiting) fail(reason);
+      for (const rejectPending of pendingRejects) rejectPending(reason);
   }
 
   client.on("ready", () => (watcher.latest = undefined));
   // Unlike an `error` listener, `errorMonitor` doesn't mark errors as handled. Load it at runtime, because importing
   // `node:events` would break bundles for runtimes other than Node.
   const monitor = (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:events")?.errorMonitor;
-  if (monitor) client.on(monitor, noteError);
+  if (monitor) client.on(monitor, recordError);
   return watcher;
 }
 
@@ -83,6 +83,6 @@ interface NodeGlobals {
   readonly process?: { getBuiltinModule?(id: "node:events"): { readonly errorMonitor?: symbol } | undefined };
 }
 
-function nodeErrorOf(error: unknown): (Error & { readonly code?: unknown }) | undefined {
+function unwrapNodeError(error: unknown): (Error & { readonly code?: unknown }) | undefined {
   return ((error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error) as Error | undefined;
 }

@@ -9,7 +9,7 @@ import type { OpenSubscriber } from "./subscriber.ts";
 export type Send = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
 
 /** Sends commands back to back on one connection and returns the outcome of each. */
-export type SendTogether = (
+export type SendBatch = (
   commands: readonly (readonly string[])[],
   signal: () => AbortSignal,
 ) => Promise<readonly PromiseSettledResult<unknown>[]>;
@@ -25,7 +25,7 @@ export interface Connection {
   readonly keyPrefix: string;
   readonly isCluster: boolean;
   /** If the client can't currently send commands, returns the reason and the fix. */
-  unusable(): string | undefined;
+  unusableReason(): string | undefined;
   /** Why the client can't connect, if it's disconnected and has reported a reason. */
   connectionError(): Error | undefined;
   /** Sends a command to the server that owns its first key, or to any master if it has no keys. */
@@ -33,7 +33,7 @@ export interface Connection {
   /**
    * Sends commands to the server that owns the first command's key. If unsupported, this is a string explaining why.
    */
-  readonly sendTogether: SendTogether | string;
+  readonly sendBatch: SendBatch | string;
   /** Returns all masters in a stable order, or an empty list if they aren't known yet. */
   masters(): Promise<readonly Send[]>;
   /** Opens a second connection for subscriptions, if supported. */
@@ -49,8 +49,8 @@ export function slotOf({ keyPrefix }: Connection, key: string): number {
  * would be spread across slots.
  */
 export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
-  const brace = keyPrefix.indexOf("{");
-  if (isCluster && brace >= 0 && keyPrefix[brace + 1] === "}")
+  const braceIndex = keyPrefix.indexOf("{");
+  if (isCluster && braceIndex >= 0 && keyPrefix[braceIndex + 1] === "}")
     throw new HoldfastError(
       "invalid-argument",
       `${maker}: a keyPrefix with "{}" disables hash tags, which spreads a lock's keys across cluster slots; choose another prefix.`,
@@ -58,7 +58,7 @@ export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
 }
 
 /** Rejects a guarded write whose keys span multiple slots. A lock's own keys always share a slot. */
-export function checkTogether(connection: Connection, keys: readonly string[]): void {
+export function checkSameSlot(connection: Connection, keys: readonly string[]): void {
   const [first, ...others] = keys;
   if (first === undefined || !connection.isCluster) return;
   const slot = slotOf(connection, first);

@@ -1,4 +1,4 @@
-import { connectionFailed } from "../../../core/store/fetch-failure.ts";
+import { connectionFailedMessage } from "../../../core/store/fetch-failure.ts";
 import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
 import { isStoppedError } from "../../../core/store/server-error.ts";
 import type { Connection, Send } from "./connection.ts";
@@ -7,29 +7,34 @@ import type { Connection, Send } from "./connection.ts";
  * Sends commands through the client. The client may queue a command and send it after the attempt has timed out, but
  * it's safe for a script to run late (see `Store`).
  *
- * @param sendAlone - Sends a single command.
+ * @param sendSingle - Sends a single command.
  */
-export function sendOver(connection: Connection, sendAlone: Send = connection.send): Transport["send"] {
-  const { sendTogether } = connection;
+export function createTransportSend(
+  connection: Connection,
+  sendSingle: Send = connection.send,
+): Transport["send"] {
+  const { sendBatch } = connection;
   return async (commands, signal) => {
     try {
-      if (commands.length === 1 || typeof sendTogether === "string")
-        return [decode(await sendAlone(commands[0] ?? [], signal))];
-      const settled = await sendTogether(commands, signal);
-      return settled.map((one) =>
-        one.status === "rejected" ? decodeError(connection, one.reason, commands) : decode(one.value),
+      if (commands.length === 1 || typeof sendBatch === "string")
+        return [decode(await sendSingle(commands[0] ?? [], signal))];
+      const settled = await sendBatch(commands, signal);
+      return settled.map((result) =>
+        result.status === "rejected"
+          ? decodeError(connection, result.reason, commands)
+          : decode(result.value),
       );
-    } catch (thrown) {
-      return [decodeError(connection, thrown, commands)];
+    } catch (error) {
+      return [decodeError(connection, error, commands)];
     }
   };
 }
 
 function decode(reply: unknown): SendOutcome {
-  return isReply(reply) ? { result: reply } : NOT_THE_PROTOCOL;
+  return isReply(reply) ? { result: reply } : UNEXPECTED_REPLY;
 }
 
-const NOT_THE_PROTOCOL = {
+const UNEXPECTED_REPLY = {
   retry: "network",
   text: "the client returned an unexpected type",
   isOutage: false,
@@ -42,35 +47,35 @@ function isReply(value: unknown): value is Reply {
 }
 
 /** Server errors start with a code. Client and system errors don't. */
-const CODED = /^[A-Z][A-Z0-9]+( |$)/;
+const ERROR_CODE_PATTERN = /^[A-Z][A-Z0-9]+( |$)/;
 
 /**
  * Keeps only the error's message, because ioredis and node-redis attach the command's keys and arguments to the error.
  */
 function decodeError(
   connection: Connection,
-  thrown: unknown,
+  error: unknown,
   commands: readonly (readonly string[])[],
 ): SendOutcome {
-  const { message = "", code } = (thrown ?? {}) as Partial<NodeJS.ErrnoException>;
-  if (isSubscribed(message)) throw unusable(connection, ALREADY_SUBSCRIBED);
-  if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", OF_A_CLUSTER);
+  const { message = "", code } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+  if (isSubscriberModeError(message)) throw unusableClientError(connection, SUBSCRIBER_MODE_MESSAGE);
+  if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", CLUSTER_UNSUPPORTED_MESSAGE);
   // The server's reply to a long command sent before authentication.
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
-  if (CODED.test(message) || isStoppedError(message)) return { error: message };
+  if (ERROR_CODE_PATTERN.test(message) || isStoppedError(message)) return { error: message };
   if (message === "Command timed out") return { retry: "timeout", text: "the client's command timed out" };
-  return { retry: "network", text: connectionFailed(String(code), thrown as Error, commands.flat()) };
+  return { retry: "network", text: connectionFailedMessage(String(code), error as Error, commands.flat()) };
 }
 
-const OF_A_CLUSTER =
+const CLUSTER_UNSUPPORTED_MESSAGE =
   "the server belongs to a Redis Cluster, which this client does not support: use new Cluster(nodes) from ioredis or createCluster from node-redis.";
-export const ALREADY_SUBSCRIBED: string =
+export const SUBSCRIBER_MODE_MESSAGE: string =
   "the client is subscribed to channels and cannot send other commands; give the store its own client, such as client.duplicate().";
 
-function isSubscribed(message: string): boolean {
+function isSubscriberModeError(message: string): boolean {
   return /only \(P(\|S)?\)SUBSCRIBE|in subscriber mode/.test(message);
 }
 
-export function unusable({ maker }: Connection, reason: string): HoldfastError {
+export function unusableClientError({ maker }: Connection, reason: string): HoldfastError {
   return new HoldfastError("invalid-argument", `${maker}: ${reason}`);
 }

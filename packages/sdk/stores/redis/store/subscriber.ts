@@ -37,43 +37,44 @@ export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
         for (const listener of [...(channels.get(name)?.listeners ?? [])]) listener.onMessage(message);
       },
       onClose() {
-        if (current === opened) current = undefined;
+        if (current === shared) current = undefined;
         for (const { listeners } of [...channels.values()]) for (const { end } of [...listeners]) end();
       },
     });
     subscriber.catch(() => {});
-    const opened = { subscriber, channels };
-    return opened;
+    const shared = { subscriber, channels };
+    return shared;
   }
 
-  function join({ subscriber, channels }: SharedConnection, name: string): Channel {
-    const known = channels.get(name);
-    if (known) return known;
-    const subscribed = subscriber.then((opened) => opened.subscribe(name));
+  function joinChannel({ subscriber, channels }: SharedConnection, name: string): Channel {
+    const existing = channels.get(name);
+    if (existing) return existing;
+    const subscribed = subscriber.then((client) => client.subscribe(name));
     subscribed.catch(() => {});
     const channel = { subscribed, listeners: new Set<never>() };
     channels.set(name, channel);
     return channel;
   }
 
-  function leave(connection: SharedConnection, name: string): void {
+  function leaveChannel(connection: SharedConnection, name: string): void {
     const { subscriber, channels } = connection;
     channels.delete(name);
     if (channels.size > 0) {
-      subscriber.then((opened) => opened.unsubscribe(name)).catch(() => {});
+      subscriber.then((client) => client.unsubscribe(name)).catch(() => {});
       return;
     }
     if (current === connection) current = undefined;
-    subscriber.then((opened) => opened.close()).catch(() => {});
+    subscriber.then((client) => client.close()).catch(() => {});
   }
 
   return (name, { ready, heard }, signal) =>
     new Promise<void>((resolve) => {
       current ??= open();
       const connection = current;
-      const channel = join(connection, name);
+      const channel = joinChannel(connection, name);
       const end = () => {
-        if (channel.listeners.delete(listener) && channel.listeners.size === 0) leave(connection, name);
+        if (channel.listeners.delete(listener) && channel.listeners.size === 0)
+          leaveChannel(connection, name);
         resolve();
       };
       const listener = { onMessage: heard, end };
@@ -88,12 +89,12 @@ export async function tryServers<Server, T>(
   attempt: (server: Server) => Promise<T>,
 ): Promise<T> {
   const start = Math.floor(Math.random() * servers.length);
-  let failure: unknown = new Error("no server is available");
+  let lastError: unknown = new Error("no server is available");
   for (let i = 0; i < servers.length; i++)
     try {
       return await attempt(servers[(start + i) % servers.length] as Server);
     } catch (error) {
-      failure = error;
+      lastError = error;
     }
-  throw failure;
+  throw lastError;
 }

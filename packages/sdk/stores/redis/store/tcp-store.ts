@@ -6,8 +6,8 @@ import {
   type StoreTiming,
   serverError,
 } from "../../../core/store/index.ts";
-import { type Connection, checkPrefix, checkTogether, type Send, slotOf } from "./connection.ts";
-import { sendOver, unusable } from "./send.ts";
+import { type Connection, checkPrefix, checkSameSlot, type Send, slotOf } from "./connection.ts";
+import { createTransportSend, unusableClientError } from "./send.ts";
 import { shareSubscriber } from "./subscriber.ts";
 
 /** Only Upstash supports key locking. Trying it on any other server would make every new client's first script fail. */
@@ -22,40 +22,41 @@ function addressOf({ host, port }: Connection): string | undefined {
 }
 
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
-  const { maker, openSubscriber, sendTogether } = connection;
+  const { maker, openSubscriber, sendBatch } = connection;
   checkPrefix(connection);
   const store = createStore(
     {
       maker,
       host: addressOf(connection),
       check() {
-        const reason = connection.unusable();
-        if (reason !== undefined) throw unusable(connection, reason);
+        const reason = connection.unusableReason();
+        if (reason !== undefined) throw unusableClientError(connection, reason);
       },
-      send: sendOver(connection),
+      send: createTransportSend(connection),
       listen: openSubscriber && shareSubscriber(openSubscriber),
       traits: { joined: true, refusesKeyLocking: !isUpstash(connection) },
-      scan: (ask) => ({
+      scan: (sendCommand) => ({
         // The cursor format is "master.cursor" because cluster masters are scanned sequentially.
         async scan(cursor, pattern, count, options = {}) {
           const { keyPrefix } = connection;
-          const [left = "0", right] = cursor.split(".");
-          const at = right === undefined ? 0 : Number(left);
+          const [firstPart = "0", secondPart] = cursor.split(".");
+          const masterIndex = secondPart === undefined ? 0 : Number(firstPart);
           let isLastMaster = false;
           const sendToMaster: Send = async (command, signal) => {
             const masters = await connection.masters();
             if (masters.length === 0) throw new Error("the client is still connecting");
-            isLastMaster = at + 1 >= masters.length;
-            return masters[at]?.(command, signal) ?? ["0", []];
+            isLastMaster = masterIndex + 1 >= masters.length;
+            return masters[masterIndex]?.(command, signal) ?? ["0", []];
           };
           const match = keyPrefix.replace(/[*?[\]\\]/g, "\\$&") + pattern;
-          const command = ["SCAN", right ?? left, "MATCH", match, "COUNT", String(count)];
-          const reply = await ask(command, options, sendOver(connection, sendToMaster));
+          const command = ["SCAN", secondPart ?? firstPart, "MATCH", match, "COUNT", String(count)];
+          const reply = await sendCommand(command, options, createTransportSend(connection, sendToMaster));
           if ("error" in reply) throw serverError("list", reply.error, [match]);
-          const [next, keys] = reply.result as readonly [string, readonly string[]];
-          const following = next === "0" ? `${at + 1}.0` : `${at}.${next}`;
+          const [nextNodeCursor, keys] = reply.result as readonly [string, readonly string[]];
+          const nextCursor =
+            nextNodeCursor === "0" ? `${masterIndex + 1}.0` : `${masterIndex}.${nextNodeCursor}`;
           return [
-            next === "0" && isLastMaster ? "0" : following,
+            nextNodeCursor === "0" && isLastMaster ? "0" : nextCursor,
             ...keys.map((key) => key.slice(keyPrefix.length)),
           ];
         },
@@ -63,12 +64,12 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
     },
     options,
   );
-  if (options.acks && typeof sendTogether === "string")
-    throw new HoldfastError("invalid-argument", `${maker}: this client cannot use acks: ${sendTogether}`);
+  if (options.acks && typeof sendBatch === "string")
+    throw new HoldfastError("invalid-argument", `${maker}: this client cannot use acks: ${sendBatch}`);
   return {
     ...store,
     async run(script, keys, args, options) {
-      checkTogether(connection, keys);
+      checkSameSlot(connection, keys);
       try {
         return await store.run(script, keys, args, options);
       } catch (error) {

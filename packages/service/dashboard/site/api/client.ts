@@ -1,5 +1,5 @@
 import type { ProblemBody } from "../../../protocol/index.ts";
-import { setClock } from "./clock.ts";
+import { syncClock } from "./clock.ts";
 
 const TIMEOUT_MS = 15_000;
 
@@ -28,7 +28,7 @@ export class ApiError extends Error {
   }
 
   /** Whether the service itself rejected the request, so retrying won't help. */
-  get isRefusal(): boolean {
+  get isRejection(): boolean {
     return this.status >= 400 && this.status < 500 && this.status !== 429 && this.code !== "unknown";
   }
 }
@@ -37,31 +37,33 @@ export type Query = Readonly<Record<string, string | number | undefined>>;
 
 export class Api {
   readonly #headers: Record<string, string>;
-  readonly #refused: (error: ApiError) => void;
+  readonly #onUnauthorized: (error: ApiError) => void;
 
-  /** @param refused - Called when the key is no longer valid. */
-  constructor({ key, tenant }: Credentials, refused: (error: ApiError) => void) {
+  /** @param onUnauthorized - Called when the key is no longer valid. */
+  constructor({ key, tenant }: Credentials, onUnauthorized: (error: ApiError) => void) {
     this.#headers = { authorization: `Bearer ${key}` };
     if (tenant !== "") this.#headers["holdfast-tenant"] = tenant;
-    this.#refused = refused;
+    this.#onUnauthorized = onUnauthorized;
   }
 
   async get<T extends object>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
-    const askedAt = Date.now();
-    const answer = await readJson<T>(await this.#fetch(withQuery(path, query), { signal: limited(signal) }));
-    setClock(answer, askedAt);
-    return answer;
+    const requestedAt = Date.now();
+    const body = await readJson<T>(
+      await this.#fetch(withQuery(path, query), { signal: withTimeout(signal) }),
+    );
+    syncClock(body, requestedAt);
+    return body;
   }
 
   async send<T>(method: "POST" | "DELETE", path: string, body?: object): Promise<T> {
-    const answer = await this.#fetch(path, {
+    const response = await this.#fetch(path, {
       method,
-      signal: limited(),
+      signal: withTimeout(),
       ...(body === undefined
         ? {}
         : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
     });
-    return answer.status === 204 ? (undefined as T) : readJson<T>(answer);
+    return response.status === 204 ? (undefined as T) : readJson<T>(response);
   }
 
   /** Opens a stream of server-sent events. `EventSource` cannot send the key. */
@@ -76,11 +78,11 @@ export class Api {
   }
 
   async #fetch(path: string, init: RequestInit): Promise<Response> {
-    let answer: Response;
+    let response: Response;
     try {
       // Use a relative URL, because a reverse proxy may mount the service under a subpath. Send cookies for SSO
       // proxies.
-      answer = await fetch(`.${path}`, {
+      response = await fetch(`.${path}`, {
         ...init,
         headers: { ...this.#headers, ...init.headers },
         cache: "no-store",
@@ -91,13 +93,13 @@ export class Api {
       if (init.signal?.aborted && init.signal.reason?.name === "AbortError") throw error;
       throw new ApiError(0, "unreachable", "The service isn't responding.");
     }
-    const isPage = answer.headers.get("content-type")?.startsWith("text/html");
+    const isHtml = response.headers.get("content-type")?.startsWith("text/html");
     // The service never redirects or returns HTML, so this came from a proxy.
-    if (answer.type === "opaqueredirect" || (answer.ok && isPage)) throw signOnNeeded();
-    if (answer.ok) return answer;
-    const error = await toError(answer);
-    if (error.code === "unknown" && (error.status === 401 || error.status === 403)) throw signOnNeeded();
-    if (error.status === 401) this.#refused(error);
+    if (response.type === "opaqueredirect" || (response.ok && isHtml)) throw proxySignInError();
+    if (response.ok) return response;
+    const error = await toError(response);
+    if (error.code === "unknown" && (error.status === 401 || error.status === 403)) throw proxySignInError();
+    if (error.status === 401) this.#onUnauthorized(error);
     throw error;
   }
 }
@@ -106,7 +108,7 @@ export class Api {
  * The error for when a proxy requires its own sign-in, possibly because the user's session with the proxy expired. The
  * API key is still valid.
  */
-function signOnNeeded(): ApiError {
+function proxySignInError(): ApiError {
   return new ApiError(
     0,
     "sign-on",
@@ -118,17 +120,17 @@ function signOnNeeded(): ApiError {
  * Matches names that must go in the query string, because proxies merge slashes and remove dot segments (even encoded
  * ones) in paths.
  */
-const CHANGED_IN_PATHS = /(?:^|\/)\.{0,2}(?:\/|$)/;
+const UNSAFE_PATH_SEGMENT = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
 export function buildPath(kind: "locks" | "jobs", name: string): string {
   const encoded = encodeURIComponent(name);
-  if (!CHANGED_IN_PATHS.test(name)) return `/v1/${kind}/${encoded}`;
+  if (!UNSAFE_PATH_SEGMENT.test(name)) return `/v1/${kind}/${encoded}`;
   return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encoded}`;
 }
 
-async function readJson<T>(answer: Response): Promise<T> {
+async function readJson<T>(response: Response): Promise<T> {
   try {
-    return (await answer.json()) as T;
+    return (await response.json()) as T;
   } catch {
     throw new ApiError(0, "unreachable", "The service's response was incomplete.");
   }
@@ -141,7 +143,7 @@ function withQuery(path: string, query: Query): string {
   return parameters.size === 0 ? path : `${path}${path.includes("?") ? "&" : "?"}${parameters}`;
 }
 
-function limited(signal?: AbortSignal): AbortSignal {
+function withTimeout(signal?: AbortSignal): AbortSignal {
   // Use a timer instead of `AbortSignal.timeout`. That signal can be garbage-collected before it fires if only
   // `AbortSignal.any` references it.
   const timeout = new AbortController();
@@ -149,11 +151,11 @@ function limited(signal?: AbortSignal): AbortSignal {
   return signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
 }
 
-async function toError(answer: Response): Promise<ApiError> {
-  const seconds = Number(answer.headers.get("retry-after") ?? Number.NaN);
+async function toError(response: Response): Promise<ApiError> {
+  const seconds = Number(response.headers.get("retry-after") ?? Number.NaN);
   const retryAfterMs = Number.isFinite(seconds) ? seconds * 1000 : undefined;
-  const problem = (await answer.json().catch(() => null)) as Partial<ProblemBody> | null;
-  const problemText = problem?.detail ?? problem?.title ?? `The service returned HTTP ${answer.status}.`;
+  const problem = (await response.json().catch(() => null)) as Partial<ProblemBody> | null;
+  const problemText = problem?.detail ?? problem?.title ?? `The service returned HTTP ${response.status}.`;
   const fields = (problem?.errors ?? []).map(({ field, detail }) => ` ${field} ${detail}.`).join("");
-  return new ApiError(answer.status, problem?.code ?? "unknown", `${problemText}${fields}`, retryAfterMs);
+  return new ApiError(response.status, problem?.code ?? "unknown", `${problemText}${fields}`, retryAfterMs);
 }

@@ -4,34 +4,34 @@ import { type Signal, signal } from "@preact/signals";
 
 const TICK_MS = 1000;
 
-let ahead = 0;
-let doubtMs = Number.POSITIVE_INFINITY;
+let offsetMs = 0;
+let bestRoundTripMs = Number.POSITIVE_INFINITY;
 
 /** The service's current time. Updated every second while the page is visible. */
 export const now: Signal<number> = signal(Date.now());
 
 function serviceNow(): number {
-  return Date.now() + ahead;
+  return Date.now() + offsetMs;
 }
 
-interface Timed {
+interface TimestampedResponse {
   readonly asOf?: number;
   readonly now?: number;
-  readonly jobs?: readonly Timed[];
+  readonly jobs?: readonly TimestampedResponse[];
 }
 
 /**
  * Updates the offset between the local clock and the service's clock, if the response includes the service's time.
  * Ignores responses slower than the fastest one so far, because they give a less accurate offset.
  */
-export function setClock(
-  { jobs = [], asOf, now: then = asOf ?? jobs[0]?.now }: Timed,
-  askedAt: number,
+export function syncClock(
+  { jobs = [], asOf, now: serverTime = asOf ?? jobs[0]?.now }: TimestampedResponse,
+  requestedAt: number,
 ): void {
-  const heardAt = Date.now();
-  if (then === undefined || heardAt - askedAt > doubtMs) return;
-  doubtMs = heardAt - askedAt;
-  ahead = then - (askedAt + heardAt) / 2;
+  const receivedAt = Date.now();
+  if (serverTime === undefined || receivedAt - requestedAt > bestRoundTripMs) return;
+  bestRoundTripMs = receivedAt - requestedAt;
+  offsetMs = serverTime - (requestedAt + receivedAt) / 2;
   now.value = serviceNow();
 }
 

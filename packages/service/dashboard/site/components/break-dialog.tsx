@@ -4,8 +4,8 @@ import { buildPath } from "../api/client.ts";
 import { now } from "../api/clock.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
-import { age, plural } from "./format.ts";
-import { Text, Who } from "./text.tsx";
+import { formatAge, pluralize } from "./format.ts";
+import { HolderLabel, SafeText } from "./text.tsx";
 
 interface Props {
   readonly session: Session;
@@ -18,53 +18,53 @@ interface Props {
 
 /** Revokes only the displayed leases, so anyone who acquires the lock while the user types isn't affected. */
 export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props) {
-  const { current: shown } = useRef(holder === undefined ? lock.holders : [holder]);
-  const left = shown.filter(({ hash }) => lock.holders.some((other) => other.hash === hash));
-  const breakThem = async (form: FormData) => {
+  const { current: selected } = useRef(holder === undefined ? lock.holders : [holder]);
+  const stillHeld = selected.filter(({ hash }) => lock.holders.some((other) => other.hash === hash));
+  const forceRelease = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();
-    let ended = 0;
-    for (const { hash } of shown) {
+    let releasedCount = 0;
+    for (const { hash } of selected) {
       const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
         // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
         attemptId: `break:${hash}`,
         holder: hash,
         ...(reason !== "" && { reason }),
       });
-      if (broken) ended += 1;
+      if (broken) releasedCount += 1;
     }
-    onBroken(describeResult(ended, shown.length, holder === undefined));
+    onBroken(describeResult(releasedCount, selected.length, holder === undefined));
   };
   return (
     <FormDialog
       title={holder === undefined ? "Force-release this lock?" : "Force-release this holder's lease?"}
-      verb={holder === undefined ? "Force release" : "Release lease"}
+      submitLabel={holder === undefined ? "Force release" : "Release lease"}
       danger
-      disabled={left.length === 0}
-      send={breakThem}
+      disabled={stillHeld.length === 0}
+      send={forceRelease}
       onClose={onClose}
     >
       <p class="dialog-name">
-        <Text value={lock.name} title={false} />
+        <SafeText value={lock.name} title={false} />
       </p>
       <ul class="scroll">
-        {shown.map((one) => (
-          <li key={one.hash}>
-            <Who {...one} />{" "}
+        {selected.map((lease) => (
+          <li key={lease.hash}>
+            <HolderLabel {...lease} />{" "}
             <span class="muted">
-              {left.includes(one) ? `for ${age(now.value - one.since)}` : "no longer a holder"}
+              {stillHeld.includes(lease) ? `for ${formatAge(now.value - lease.since)}` : "no longer a holder"}
             </span>
           </li>
         ))}
       </ul>
-      {left.length === 0 ? (
+      {stillHeld.length === 0 ? (
         <p class="notice" data-tone="warn" role="alert">
-          {shown.length === 1 ? "This lease has" : "These leases have"} already ended, so there is nothing to
-          release. {lock.held && "The lock has another holder. Close this dialog to see the holder."}
+          {selected.length === 1 ? "This lease has" : "These leases have"} already ended, so there is nothing
+          to release. {lock.held && "The lock has another holder. Close this dialog to see the holder."}
         </p>
       ) : (
         <p>
-          {shown.length === 1 ? "This holder" : "These holders"} won't find out until their next request, and
-          may keep running until then. Only writes that check the fencing token are safe.
+          {selected.length === 1 ? "This holder" : "These holders"} won't find out until their next request,
+          and may keep running until then. Only writes that check the fencing token are safe.
           {lock.waiting > 0 && " The next waiter acquires the lock immediately."}
         </p>
       )}
@@ -78,9 +78,10 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
   );
 }
 
-function describeResult(ended: number, shown: number, isWhole: boolean): string {
-  if (ended === 0)
-    return `Nothing was released because ${shown === 1 ? "the selected lease" : "the selected leases"} had already ended. Any new holder keeps the lock.`;
-  if (ended < shown) return `Released ${plural(ended, "lease")}; ${shown - ended} had already ended.`;
-  return isWhole ? "Lock released." : "Lease released. Other holders aren't affected.";
+function describeResult(releasedCount: number, selectedCount: number, isWholeLock: boolean): string {
+  if (releasedCount === 0)
+    return `Nothing was released because ${selectedCount === 1 ? "the selected lease" : "the selected leases"} had already ended. Any new holder keeps the lock.`;
+  if (releasedCount < selectedCount)
+    return `Released ${pluralize(releasedCount, "lease")}; ${selectedCount - releasedCount} had already ended.`;
+  return isWholeLock ? "Lock released." : "Lease released. Other holders aren't affected.";
 }

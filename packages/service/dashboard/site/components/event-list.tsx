@@ -2,13 +2,13 @@ import { useSignal } from "@preact/signals";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import type { ApiError } from "../api/client.ts";
 import { describeCounts, type EventRow, eventRows } from "../state/spans.ts";
-import { duration } from "./format.ts";
-import { Text, Who } from "./text.tsx";
-import { At, Fence } from "./values.tsx";
-import { Empty, Table, Trouble, useFolded } from "./view.tsx";
+import { formatDuration } from "./format.ts";
+import { HolderLabel, SafeText } from "./text.tsx";
+import { AbsoluteTime, FencingToken } from "./values.tsx";
+import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./view.tsx";
 
-const FIRST = 25;
-const LOUD = new Set(["lost", "broken", "expired"]);
+const INITIAL_ROWS = 25;
+const FAILURE_EVENT_TYPES = new Set(["lost", "broken", "expired"]);
 
 interface Props {
   readonly events: readonly LockEventBody[];
@@ -16,15 +16,19 @@ interface Props {
 }
 
 export function EventList({ events, error }: Props) {
-  const { shown, more } = useFolded(eventRows(events), FIRST, `Show all ${events.length}`);
+  const { shown, showMoreButton } = useCollapsedRows(
+    eventRows(events),
+    INITIAL_ROWS,
+    `Show all ${events.length}`,
+  );
   return (
     <section class="card" aria-labelledby="events">
       <h2 id="events">Events</h2>
-      <Trouble error={error} />
+      <ErrorNotice error={error} />
       {events.length === 0 ? (
-        <Empty title="This lock has no history.">
+        <EmptyState title="This lock has no history.">
           History only covers requests made through this service and is kept for a limited time.
-        </Empty>
+        </EmptyState>
       ) : (
         <Table
           class="events"
@@ -40,18 +44,18 @@ export function EventList({ events, error }: Props) {
         >
           {shown.map((row) => (
             // Key by the earliest event, because later events can join the row.
-            <Rows row={row} key={row.at(-1)?.id} />
+            <EventGroup row={row} key={row.at(-1)?.id} />
           ))}
         </Table>
       )}
-      {more}
+      {showMoreButton}
     </section>
   );
 }
 
-function Rows({ row }: { row: EventRow }) {
-  const open = useSignal(false);
-  if (row.length === 1 || open.value)
+function EventGroup({ row }: { row: EventRow }) {
+  const isExpanded = useSignal(false);
+  if (row.length === 1 || isExpanded.value)
     return (
       <>
         {row.map((event) => (
@@ -62,11 +66,11 @@ function Rows({ row }: { row: EventRow }) {
   return (
     <tr class="muted">
       <td>
-        <At at={row[0].at} />
+        <AbsoluteTime at={row[0].at} />
       </td>
       <td colSpan={5}>
         {describeCounts(row)}{" "}
-        <button type="button" class="release-one" onClick={() => (open.value = true)}>
+        <button type="button" class="release-one" onClick={() => (isExpanded.value = true)}>
           Expand
         </button>
       </td>
@@ -78,31 +82,35 @@ function Row({ event }: { event: LockEventBody }) {
   return (
     <tr>
       <td>
-        <At at={event.at} />
+        <AbsoluteTime at={event.at} />
       </td>
       <td>
-        <span class="event" data-tone={LOUD.has(event.type) ? "bad" : undefined}>
+        <span class="event" data-tone={FAILURE_EVENT_TYPES.has(event.type) ? "bad" : undefined}>
           {event.type}
         </span>
         {event.reason !== undefined && (
           <span class="reason muted">
             {" "}
-            <Text value={event.reason} />
+            <SafeText value={event.reason} />
           </span>
         )}
       </td>
       <td>
         {event.holder === undefined ? (
-          <Text value={event.actorLabel ?? event.actor} />
+          <SafeText value={event.actorLabel ?? event.actor} />
         ) : (
-          <Who hash={event.holder} metadata={event.holderName} actor={event.actorLabel ?? event.actor} />
+          <HolderLabel
+            hash={event.holder}
+            metadata={event.holderName}
+            actor={event.actorLabel ?? event.actor}
+          />
         )}
       </td>
       <td class="wide number">
-        {event.waitedMs === undefined || event.waitedMs === 0 ? "" : duration(event.waitedMs)}
+        {event.waitedMs === undefined || event.waitedMs === 0 ? "" : formatDuration(event.waitedMs)}
       </td>
-      <td class="wide number">{event.heldMs === undefined ? "" : duration(event.heldMs)}</td>
-      <td class="widest number">{event.fence !== undefined && <Fence value={event.fence} />}</td>
+      <td class="wide number">{event.heldMs === undefined ? "" : formatDuration(event.heldMs)}</td>
+      <td class="widest number">{event.fence !== undefined && <FencingToken value={event.fence} />}</td>
     </tr>
   );
 }

@@ -1,15 +1,20 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { choices, choose } from "../state/route.ts";
+import { setViewParams, viewParams } from "../state/route.ts";
 
-interface ChoiceProps<V extends string | number> {
+interface ToggleGroupProps<V extends string | number> {
   readonly label: string;
   readonly options: readonly (readonly [string, V])[];
   readonly value: string | number;
   readonly onChoose: (value: V) => void;
 }
 
-export function Choice<V extends string | number>({ label, options, value, onChoose }: ChoiceProps<V>) {
+export function ToggleGroup<V extends string | number>({
+  label,
+  options,
+  value,
+  onChoose,
+}: ToggleGroupProps<V>) {
   return (
     <fieldset class="choice">
       <legend class="unseen">{label}</legend>
@@ -22,33 +27,33 @@ export function Choice<V extends string | number>({ label, options, value, onCho
   );
 }
 
-const TYPING_MS = 250;
+const DEBOUNCE_MS = 250;
 
 interface SearchProps {
-  /** The `choices` key that this field sets. */
+  /** The `viewParams` key that this field sets. */
   readonly choice: string;
   readonly label: string;
-  readonly most: number;
+  readonly maxLength: number;
   readonly placeholder?: string;
 }
 
 /**
- * A search field that writes its value to `choices` when the user pauses typing. If something else, such as a link,
- * changes the value in `choices`, the field updates to match.
+ * A search field that writes its value to `viewParams` when the user pauses typing. If something else, such as a link,
+ * changes the value in `viewParams`, the field updates to match.
  */
-export function Search({ choice, label, most, placeholder }: SearchProps) {
-  const chosen = choices.value[choice] ?? "";
-  const typed = useSignal(chosen);
-  const searched = useRef(chosen);
-  if (searched.current !== chosen) typed.value = searched.current = chosen;
+export function SearchField({ choice, label, maxLength, placeholder }: SearchProps) {
+  const paramValue = viewParams.value[choice] ?? "";
+  const inputValue = useSignal(paramValue);
+  const committedValue = useRef(paramValue);
+  if (committedValue.current !== paramValue) inputValue.value = committedValue.current = paramValue;
   useEffect(() => {
-    if (typed.value === searched.current) return;
+    if (inputValue.value === committedValue.current) return;
     const timer = setTimeout(() => {
-      searched.current = typed.value;
-      choose({ [choice]: typed.value });
-    }, TYPING_MS);
+      committedValue.current = inputValue.value;
+      setViewParams({ [choice]: inputValue.value });
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [typed.value]);
+  }, [inputValue.value]);
   return (
     <label>
       <span>{label}</span>
@@ -56,18 +61,18 @@ export function Search({ choice, label, most, placeholder }: SearchProps) {
         type="search"
         name={choice}
         placeholder={placeholder}
-        maxLength={most}
+        maxLength={maxLength}
         spellcheck={false}
         autocomplete="off"
-        value={typed.value}
-        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+        value={inputValue.value}
+        onInput={({ currentTarget }) => (inputValue.value = currentTarget.value)}
       />
     </label>
   );
 }
 
 /** Page cursors only move forward, so earlier ones are saved for going back. */
-interface Pages {
+interface Pagination {
   /** Undefined on the first page. */
   readonly from: string | undefined;
   readonly before: number;
@@ -75,28 +80,28 @@ interface Pages {
   back(): void;
 }
 
-/** @param list - Identifies the list, for example by its filter. Changing it resets to the first page. */
-export function usePages(list: string): Pages {
-  const path = useSignal<readonly (string | undefined)[]>([undefined]);
-  const shown = useRef(list);
-  if (shown.current !== list) {
-    shown.current = list;
-    path.value = [undefined];
+/** @param listKey - Identifies the list, for example by its filter. Changing it resets to the first page. */
+export function usePagination(listKey: string): Pagination {
+  const cursors = useSignal<readonly (string | undefined)[]>([undefined]);
+  const currentListKey = useRef(listKey);
+  if (currentListKey.current !== listKey) {
+    currentListKey.current = listKey;
+    cursors.value = [undefined];
   }
-  const turn = (to: readonly (string | undefined)[]) => {
-    path.value = to;
+  const setCursors = (nextCursors: readonly (string | undefined)[]) => {
+    cursors.value = nextCursors;
     document.getElementById("title")?.focus();
   };
   return {
-    from: path.value.at(-1),
-    before: path.value.length - 1,
-    forward: (cursor) => turn([...path.value, cursor]),
-    back: () => turn(path.value.slice(0, -1)),
+    from: cursors.value.at(-1),
+    before: cursors.value.length - 1,
+    forward: (cursor) => setCursors([...cursors.value, cursor]),
+    back: () => setCursors(cursors.value.slice(0, -1)),
   };
 }
 
 interface PagerProps {
-  readonly pages: Pages;
+  readonly pages: Pagination;
   /** The next page's cursor. Undefined on the last page. */
   readonly cursor: string | undefined;
 }

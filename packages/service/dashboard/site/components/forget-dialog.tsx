@@ -3,17 +3,17 @@ import { type ExplainedKey, type ForgetResult, randomToken } from "@holdfast/sdk
 import { useMemo } from "preact/hooks";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
-import { Text } from "./text.tsx";
+import { SafeText } from "./text.tsx";
 
 interface Props {
   readonly session: Session;
   readonly report: ExplainedKey;
   readonly onClose: () => void;
-  readonly onAnswered: (answer: ForgetResult) => void;
+  readonly onResult: (result: ForgetResult) => void;
 }
 
 /** Clears only the displayed attempt, so if the key runs again while the user types, the new result isn't cleared. */
-export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswered }: Props) {
+export function ForgetDialog({ session, report: { key, fence }, onClose, onResult }: Props) {
   // A stable ID makes it safe to retry after a lost response.
   const id = useMemo(() => randomToken(systemClock), []);
   const forget = async (form: FormData) => {
@@ -24,12 +24,12 @@ export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswe
       fence,
       ...(reason !== "" && { reason }),
     });
-    onAnswered(state);
+    onResult(state);
   };
   return (
-    <FormDialog title="Clear this key?" verb="Clear key" danger send={forget} onClose={onClose}>
+    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={forget} onClose={onClose}>
       <p class="dialog-name">
-        <Text value={key} title={false} />
+        <SafeText value={key} title={false} />
       </p>
       <p>
         This deletes the stored result. The next call with this key will run the operation again, even if it

@@ -1,5 +1,14 @@
 import { expect, test } from "vitest";
-import { age, count, duration, left, percent, plain, plural, time } from "./format.ts";
+import {
+  escapeInvisible,
+  formatAge,
+  formatCount,
+  formatDuration,
+  formatPercent,
+  formatTime,
+  formatTimeLeft,
+  pluralize,
+} from "./format.ts";
 
 test.each([
   [0, "0 ms"],
@@ -11,35 +20,35 @@ test.each([
   [243_000, "4 min 03 s"],
   [7_500_000, "2 h 05 min"],
   [273_600_000, "3 d 4 h"],
-])("duration() formats %d ms as %s", (ms, text) => expect(duration(ms)).toBe(text));
+])("formatDuration() formats %d ms as %s", (ms, text) => expect(formatDuration(ms)).toBe(text));
 
-test("age() rounds down to whole seconds, and left() rounds the remaining time up", () => {
-  expect([age(400), age(4900), left(4100), left(1), left(0), left(-5)]).toEqual([
-    "0 s",
-    "4 s",
-    "5 s",
-    "1 s",
-    "expiring",
-    "expiring",
-  ]);
+test("formatAge() rounds down to whole seconds, and formatTimeLeft() rounds the remaining time up", () => {
+  expect([
+    formatAge(400),
+    formatAge(4900),
+    formatTimeLeft(4100),
+    formatTimeLeft(1),
+    formatTimeLeft(0),
+    formatTimeLeft(-5),
+  ]).toEqual(["0 s", "4 s", "5 s", "1 s", "expiring", "expiring"]);
 });
 
-test("count(), percent(), and plural() format numbers for display", () => {
+test("formatCount(), formatPercent(), and pluralize() format numbers for display", () => {
   expect([
-    count(1234567),
-    percent(0),
-    percent(0.034),
-    percent(0.5),
-    plural(1, "lock"),
-    plural(2000, "lock"),
+    formatCount(1234567),
+    formatPercent(0),
+    formatPercent(0.034),
+    formatPercent(0.5),
+    pluralize(1, "lock"),
+    pluralize(2000, "lock"),
   ]).toEqual(["1,234,567", "0%", "3.4%", "50%", "1 lock", "2,000 locks"]);
 });
 
-test("time() includes the date unless it is today", () => {
+test("formatTime() includes the date unless it is today", () => {
   const noon = new Date().setHours(12, 0, 5, 0);
-  expect(time(noon)).toBe("12:00:05");
-  expect(time(noon - 5000)).toBe("12:00");
-  expect(time(noon - 86_400_000)).toMatch(/^\d{1,2} [A-Z][a-z]+, 12:00:05$/);
+  expect(formatTime(noon)).toBe("12:00:05");
+  expect(formatTime(noon - 5000)).toBe("12:00");
+  expect(formatTime(noon - 86_400_000)).toMatch(/^\d{1,2} [A-Z][a-z]+, 12:00:05$/);
 });
 
 test.each([
@@ -53,6 +62,6 @@ test.each([
   ["\u{1f468}\u200d\u{1f469}", "\u{1f468}\u200d\u{1f469}"],
   ["a\u200db", "a‹U+200D›b"],
   ["\u{e0041}", "‹U+E0041›"],
-])("plain() escapes only invisible or misleading characters in %j", (text, shown) =>
-  expect(plain(text)).toBe(shown),
+])("escapeInvisible() escapes only invisible or misleading characters in %j", (text, shown) =>
+  expect(escapeInvisible(text)).toBe(shown),
 );

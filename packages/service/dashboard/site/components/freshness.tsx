@@ -1,10 +1,10 @@
 import type { LockPageBody } from "../../../protocol/index.ts";
-import { since } from "./values.tsx";
+import { formatElapsed } from "./values.tsx";
 
 /** If the last scan was at least this long ago, the list warns that locks may be missing. */
-const RECENT_MS = 30_000;
+const STALE_AFTER_MS = 30_000;
 
-export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
+export function FreshnessNotice({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
   if (!complete)
     return (
       <p class="notice" data-tone="warn">
@@ -12,11 +12,11 @@ export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page
         the SDK, or it has more than 50,000 locks.
       </p>
     );
-  if (scannedAt === undefined || asOf - scannedAt < RECENT_MS) return null;
+  if (scannedAt === undefined || asOf - scannedAt < STALE_AFTER_MS) return null;
   return (
     <p class="muted small">
-      The database was last scanned {since(scannedAt)} ago. Locks acquired directly with the SDK since then
-      may be missing.
+      The database was last scanned {formatElapsed(scannedAt)} ago. Locks acquired directly with the SDK since
+      then may be missing.
     </p>
   );
 }

@@ -1,19 +1,19 @@
 import type { HistoryBody } from "../../../protocol/index.ts";
 import { now } from "../api/clock.ts";
-import { useAnswer } from "../state/refresher.ts";
+import { useQuery } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 import { buildSpans, findStart, type Span } from "../state/spans.ts";
-import { duration } from "./format.ts";
-import { Text } from "./text.tsx";
-import { At } from "./values.tsx";
-import { Empty, Table, Trouble } from "./view.tsx";
+import { formatDuration } from "./format.ts";
+import { SafeText } from "./text.tsx";
+import { AbsoluteTime } from "./values.tsx";
+import { EmptyState, ErrorNotice, Table } from "./view.tsx";
 
-const PACE = { everyMs: 30_000, gapMs: 2000 };
-const EVENTS = 500;
+const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 2000 };
+const MAX_EVENTS = 500;
 
-export function HeldBy({ session, holder }: { session: Session; holder: string }) {
-  const history = useAnswer<HistoryBody>(session, "/v1/history", { holder, limit: EVENTS }, PACE);
+export function HolderHistory({ session, holder }: { session: Session; holder: string }) {
+  const history = useQuery<HistoryBody>(session, "/v1/history", { holder, limit: MAX_EVENTS }, POLL_OPTIONS);
   const byName = Map.groupBy(history.data.value?.events ?? [], ({ name }) => name);
   const holds = [...byName].flatMap(([name, events]) =>
     buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
@@ -22,11 +22,11 @@ export function HeldBy({ session, holder }: { session: Session; holder: string }
   return (
     <section class="card" aria-labelledby="held-by">
       <h2 id="held-by">
-        Locks that <Text value={holder} title={false} /> has held
+        Locks that <SafeText value={holder} title={false} /> has held
       </h2>
-      <Trouble error={history.error.value} />
+      <ErrorNotice error={history.error.value} />
       {holds.length === 0 ? (
-        history.data.value !== null && <Empty title="No locks found in the available history." />
+        history.data.value !== null && <EmptyState title="No locks found in the available history." />
       ) : (
         <Table class="events" columns={["Acquired", "Lock", ["Held", "number"], "Outcome"]}>
           {holds.map(({ name, span }) => (
@@ -43,14 +43,14 @@ function Row({ name, span }: { name: string; span: Span }) {
   return (
     <tr>
       <td>
-        <At at={heldFrom} />
+        <AbsoluteTime at={heldFrom} />
       </td>
       <td>
         <a {...linkTo("locks", name)}>
-          <Text value={name} />
+          <SafeText value={name} />
         </a>
       </td>
-      <td class="number">{duration((endedAt ?? now.value) - heldFrom)}</td>
+      <td class="number">{formatDuration((endedAt ?? now.value) - heldFrom)}</td>
       <td>
         <span class="event" data-tone={ending === undefined || ending === "released" ? undefined : "bad"}>
           {endedAt === undefined ? "not recorded" : ending}

@@ -1,18 +1,18 @@
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InspectionBody } from "../../../protocol/index.ts";
-import { nameInMetadata } from "../../../protocol/shared-types.ts";
+import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/clock.ts";
-import { age, count } from "./format.ts";
-import { MetadataLine, Who } from "./text.tsx";
-import { Fence, TimeLeft } from "./values.tsx";
-import { Fact, useFolded } from "./view.tsx";
+import { formatAge, formatCount } from "./format.ts";
+import { HolderLabel, MetadataLine } from "./text.tsx";
+import { FencingToken, TimeLeft } from "./values.tsx";
+import { DetailItem, useCollapsedRows } from "./view.tsx";
 
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];
 
 /** How many rows to show initially. Additional rows are collapsed so they don't fill the page. */
-const FIRST = 5;
+const INITIAL_ROWS = 5;
 
 interface HolderListProps {
   readonly holders: readonly Holder[];
@@ -20,16 +20,16 @@ interface HolderListProps {
 }
 
 export function HolderList({ holders, onRelease }: HolderListProps) {
-  const { shown, more } = useFirst(holders);
+  const { shown, showMoreButton } = useFirstRows(holders);
   return (
     <>
       <ul class="people">
         {shown.map((holder) => (
           <li key={holder.hash}>
             <div class="person">
-              <Who {...named(holder)} />
-              <Share mode={holder.mode} weight={holder.weight} />
-              <span class="muted">for {age(now.value - holder.since)}</span>
+              <HolderLabel {...toLabelProps(holder)} />
+              <ModeBadge mode={holder.mode} weight={holder.weight} />
+              <span class="muted">for {formatAge(now.value - holder.since)}</span>
               {onRelease && (
                 <button type="button" class="danger release-one" onClick={() => onRelease(holder)}>
                   Release…
@@ -37,25 +37,25 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
               )}
             </div>
             <dl class="facts">
-              <Fact name="Time left">
+              <DetailItem name="Time left">
                 <TimeLeft {...holder} full />
-              </Fact>
-              <Fact name="Fencing token">
-                <Fence value={holder.fence} />
-              </Fact>
+              </DetailItem>
+              <DetailItem name="Fencing token">
+                <FencingToken value={holder.fence} />
+              </DetailItem>
             </dl>
-            <Rest {...holder} />
+            <ExtraMetadata {...holder} />
           </li>
         ))}
       </ul>
-      {more}
+      {showMoreButton}
     </>
   );
 }
 
 export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
-  const list = useMovingList<HTMLOListElement>();
-  const { shown, more } = useFirst([
+  const list = useAnimatedList<HTMLOListElement>();
+  const { shown, showMoreButton } = useFirstRows([
     ...waiters.filter(({ gone }) => !gone),
     ...waiters.filter(({ gone }) => gone),
   ]);
@@ -65,19 +65,19 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
         {shown.map((waiter) => (
           <li key={waiter.hash} data-key={waiter.hash}>
             <div class="person">
-              <span class="queue">{count(waiter.position)}</span>
-              <Who {...named(waiter)} />
-              <Share mode={waiter.mode} weight={waiter.weight} />
-              <span class="muted">joined {age(now.value - waiter.since)} ago</span>
+              <span class="queue">{formatCount(waiter.position)}</span>
+              <HolderLabel {...toLabelProps(waiter)} />
+              <ModeBadge mode={waiter.mode} weight={waiter.weight} />
+              <span class="muted">joined {formatAge(now.value - waiter.since)} ago</span>
               {waiter.gone && <span class="flag">stale</span>}
             </div>
-            <Rest {...waiter} />
+            <ExtraMetadata {...waiter} />
           </li>
         ))}
       </ol>
-      {more}
-      {more === null && waiting > waiters.length && (
-        <p class="muted">and {count(waiting - waiters.length)} more in the queue</p>
+      {showMoreButton}
+      {showMoreButton === null && waiting > waiters.length && (
+        <p class="muted">and {formatCount(waiting - waiters.length)} more in the queue</p>
       )}
       {waiters.some(({ gone }) => gone) && (
         <p class="muted small">
@@ -89,48 +89,53 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
   );
 }
 
-function useFirst<T>(rows: readonly T[]) {
-  return useFolded(rows, FIRST, `Show ${count(rows.length - FIRST)} more`, "small-button");
+function useFirstRows<T>(rows: readonly T[]) {
+  return useCollapsedRows(
+    rows,
+    INITIAL_ROWS,
+    `Show ${formatCount(rows.length - INITIAL_ROWS)} more`,
+    "small-button",
+  );
 }
 
-function Share({ mode, weight }: { mode: string; weight: number }) {
-  if (weight > 1 && mode !== "write") return <span class="kind">weight {count(weight)}</span>;
+function ModeBadge({ mode, weight }: { mode: string; weight: number }) {
+  if (weight > 1 && mode !== "write") return <span class="kind">weight {formatCount(weight)}</span>;
   if (mode === "exclusive" || mode === "mutex") return null;
   return <span class="kind">{mode}</span>;
 }
 
-/** Returns the props for `Who`. Drops metadata that's a plain string, because `Rest` already displays it. */
-function named<T extends { readonly metadata?: unknown }>({ metadata, ...person }: T) {
-  return { ...person, metadata: typeof metadata === "string" ? undefined : metadata };
+/** Returns the props for `HolderLabel`. Drops metadata that's a plain string, because `ExtraMetadata` already displays it. */
+function toLabelProps<T extends { readonly metadata?: unknown }>({ metadata, ...rest }: T) {
+  return { ...rest, metadata: typeof metadata === "string" ? undefined : metadata };
 }
 
-function Rest({ metadata }: { metadata?: unknown }) {
-  const isNamed = typeof metadata === "object" && nameInMetadata(metadata) !== undefined;
+function ExtraMetadata({ metadata }: { metadata?: unknown }) {
+  const isNamed = typeof metadata === "object" && displayNameFromMetadata(metadata) !== undefined;
   if (metadata === undefined || (isNamed && Object.keys(metadata ?? {}).length === 1)) return null;
   return <MetadataLine value={metadata} />;
 }
 
-const MOVE_MS = 350;
+const ANIMATION_MS = 350;
 
-function useMovingList<E extends HTMLElement>(): RefObject<E | null> {
+function useAnimatedList<E extends HTMLElement>(): RefObject<E | null> {
   const list = useRef<E>(null);
-  const places = useRef(new Map<string, number>());
+  const positions = useRef(new Map<string, number>());
   useLayoutEffect(() => {
-    const before = places.current;
+    const before = positions.current;
     const after = new Map<string, number>();
-    const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
+    const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
     for (const child of list.current?.children ?? []) {
       if (!(child instanceof HTMLElement) || child.dataset.key === undefined) continue;
       const top = child.offsetTop;
       after.set(child.dataset.key, top);
-      const moved = (before.get(child.dataset.key) ?? top) - top;
-      if (moved !== 0 && !still)
-        child.animate([{ transform: `translateY(${moved}px)` }, { transform: "none" }], {
-          duration: MOVE_MS,
+      const deltaY = (before.get(child.dataset.key) ?? top) - top;
+      if (deltaY !== 0 && !prefersReducedMotion)
+        child.animate([{ transform: `translateY(${deltaY}px)` }, { transform: "none" }], {
+          duration: ANIMATION_MS,
           easing: "cubic-bezier(.2,.8,.2,1)",
         });
     }
-    places.current = after;
+    positions.current = after;
   });
   return list;
 }

@@ -1,9 +1,9 @@
 import type { JobRow } from "../state/jobs.ts";
 import { linkTo } from "../state/route.ts";
-import { describeProblem, findLatest, stateOfJob } from "../state/runs.ts";
-import { Mark, RUN_MARKS, State } from "./status-icons.tsx";
-import { Text } from "./text.tsx";
-import { FromNow, since } from "./values.tsx";
+import { describeProblem, findLatestRun, stateOfJob } from "../state/runs.ts";
+import { RUN_ICONS, StatusIcon, StatusLabel } from "./status-icons.tsx";
+import { SafeText } from "./text.tsx";
+import { formatElapsed, RelativeTime } from "./values.tsx";
 import { Table } from "./view.tsx";
 
 export function JobTable({ rows }: { rows: readonly JobRow[] }) {
@@ -32,7 +32,7 @@ function Row({ row }: { row: JobRow }) {
     <tr>
       <th scope="row">
         <a class="row-link" {...linkTo("jobs", row.job)}>
-          <Text value={row.job} />
+          <SafeText value={row.job} />
         </a>
         <span class="narrow muted small">
           <ScheduleText {...row} />
@@ -42,17 +42,17 @@ function Row({ row }: { row: JobRow }) {
         <ScheduleText {...row} />
       </td>
       <td class="widest">
-        <Deliveries job={row} />
+        <RecentDeliveries job={row} />
       </td>
       <td>
-        <Latest job={row} />
+        <LatestRun job={row} />
         <Problem job={row} />
       </td>
       <td class="wide">
-        <FromNow at={row.lastSucceededAt} none="none" />
+        <RelativeTime at={row.lastSucceededAt} none="none" />
       </td>
       <td class="wide">
-        <FromNow at={row.nextAt} none="–" />
+        <RelativeTime at={row.nextAt} none="–" />
       </td>
     </tr>
   );
@@ -61,27 +61,31 @@ function Row({ row }: { row: JobRow }) {
 type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
 /** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
-export function Latest({ job }: { job: Job }) {
-  const latest = findLatest(job.runs);
+export function LatestRun({ job }: { job: Job }) {
+  const latest = findLatestRun(job.runs);
   const state = stateOfJob(job);
   if (state === null || latest === undefined) return null;
-  if (state === "missed") return <State mark={RUN_MARKS[state]} text={state} />;
+  if (state === "missed") return <StatusLabel mark={RUN_ICONS[state]} text={state} />;
   return (
     <>
-      <State mark={RUN_MARKS[state]} text={state} />{" "}
+      <StatusLabel mark={RUN_ICONS[state]} text={state} />{" "}
       <span class="muted small">
-        {latest.state === "running" ? `for ${since(latest.startedAt)}` : <FromNow at={latest.startedAt} />}
+        {latest.state === "running" ? (
+          `for ${formatElapsed(latest.startedAt)}`
+        ) : (
+          <RelativeTime at={latest.startedAt} />
+        )}
       </span>
     </>
   );
 }
 
 export function Problem({ job }: { job: Job }) {
-  const text = describeProblem(job, since);
+  const text = describeProblem(job, formatElapsed);
   if (text === undefined) return null;
   return (
     <p class="run-error">
-      <Text value={text} />
+      <SafeText value={text} />
     </p>
   );
 }
@@ -91,11 +95,11 @@ export function ScheduleText({ schedule, timeZone }: Pick<JobRow, "schedule" | "
   return (
     <>
       <code class="schedule">
-        <Text value={schedule} />
+        <SafeText value={schedule} />
       </code>{" "}
       {timeZone !== null && (
         <span class="muted small">
-          <Text value={timeZone} />
+          <SafeText value={timeZone} />
         </span>
       )}
     </>
@@ -103,13 +107,13 @@ export function ScheduleText({ schedule, timeZone }: Pick<JobRow, "schedule" | "
 }
 
 /** Oldest first. */
-function Deliveries({ job }: { job: Job }) {
+function RecentDeliveries({ job }: { job: Job }) {
   const states = job.runs.map(({ state }) => state);
   if (stateOfJob(job) === "missed") states.unshift("missed");
   return (
     <span class="deliveries" role="img" aria-label={states.toReversed().join(", ")}>
       {states.toReversed().map((state, index) => (
-        <Mark of={RUN_MARKS[state]} key={index} />
+        <StatusIcon of={RUN_ICONS[state]} key={index} />
       ))}
     </span>
   );

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { CreatedKey, CreateKeyRequest, KeyInfo, Scope } from "../../../protocol/index.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
-import { Text } from "./text.tsx";
+import { SafeText } from "./text.tsx";
 
 const SCOPES: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
@@ -15,16 +15,18 @@ const DAY_MS = 86_400_000;
 interface CreateProps {
   readonly session: Session;
   readonly onClose: () => void;
-  readonly onMade: (key: CreatedKey) => void;
+  readonly onCreated: (key: CreatedKey) => void;
 }
 
-export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
+export function CreateKeyDialog({ session, onClose, onCreated }: CreateProps) {
   return (
     <FormDialog
       title="New API key"
-      verb="Create key"
+      submitLabel="Create key"
       send={async (form) => {
-        onMade(await session.api.send<CreatedKey>("POST", "/v1/keys", requestFromForm(form, session.tenant)));
+        onCreated(
+          await session.api.send<CreatedKey>("POST", "/v1/keys", requestFromForm(form, session.tenant)),
+        );
       }}
       onClose={onClose}
     >
@@ -34,7 +36,7 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
       </label>
       <fieldset>
         <legend>Scopes</legend>
-        {SCOPES.map(([scope, about]) => (
+        {SCOPES.map(([scope, description]) => (
           <label class="check" key={scope}>
             <input
               type="checkbox"
@@ -45,7 +47,7 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
               // requires locks:admin, which includes it.
               disabled={scope !== "locks:take-over" && !session.me.scopes.includes(scope)}
             />
-            <code>{scope}</code> <span class="muted">{about}</span>
+            <code>{scope}</code> <span class="muted">{description}</span>
           </label>
         ))}
       </fieldset>
@@ -78,18 +80,18 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
   );
 }
 
-export function NewKeyDialog({ made, onClose }: { made: CreatedKey; onClose: () => void }) {
-  const copied = useSignal("");
+export function KeyCreatedDialog({ made, onClose }: { made: CreatedKey; onClose: () => void }) {
+  const copyStatus = useSignal("");
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(made.key);
-      copied.value = "Copied.";
+      copyStatus.value = "Copied.";
     } catch {
-      copied.value = "Your browser blocked clipboard access. Select the key and copy it manually.";
+      copyStatus.value = "Your browser blocked clipboard access. Select the key and copy it manually.";
     }
   };
   return (
-    <FormDialog title="API key created" verb="Copy" leave="Done" send={copy} onClose={onClose}>
+    <FormDialog title="API key created" submitLabel="Copy" leave="Done" send={copy} onClose={onClose}>
       <p>Copy this key now. It won't be shown again, because the service stores only a hash.</p>
       <label>
         <span class="unseen">API key</span>
@@ -101,7 +103,7 @@ export function NewKeyDialog({ made, onClose }: { made: CreatedKey; onClose: () 
         />
       </label>
       <p class="said" role="status">
-        {copied.value}
+        {copyStatus.value}
       </p>
     </FormDialog>
   );
@@ -109,25 +111,25 @@ export function NewKeyDialog({ made, onClose }: { made: CreatedKey; onClose: () 
 
 interface RevokeProps {
   readonly session: Session;
-  readonly revoked: KeyInfo;
+  readonly apiKey: KeyInfo;
   readonly onClose: () => void;
   readonly onRevoked: () => void;
 }
 
-export function RevokeDialog({ session, revoked, onClose, onRevoked }: RevokeProps) {
+export function RevokeDialog({ session, apiKey, onClose, onRevoked }: RevokeProps) {
   return (
     <FormDialog
       title="Revoke this key?"
-      verb="Revoke"
+      submitLabel="Revoke"
       danger
       send={async () => {
-        await session.api.send("DELETE", `/v1/keys/${encodeURIComponent(revoked.id)}`);
+        await session.api.send("DELETE", `/v1/keys/${encodeURIComponent(apiKey.id)}`);
         onRevoked();
       }}
       onClose={onClose}
     >
       <p class="dialog-name">
-        <Text value={revoked.label} /> <code class="muted">{revoked.shown}</code>
+        <SafeText value={apiKey.label} /> <code class="muted">{apiKey.shown}</code>
       </p>
       <p>Requests that use this key will be rejected. This cannot be undone.</p>
     </FormDialog>
@@ -135,8 +137,8 @@ export function RevokeDialog({ session, revoked, onClose, onRevoked }: RevokePro
 }
 
 function requestFromForm(form: FormData, tenant: string) {
-  const number = (name: string) => Number(form.get(name)) || undefined;
-  const [seconds, requests, days] = [number("maxTtl"), number("requests"), number("days")];
+  const readNumber = (name: string) => Number(form.get(name)) || undefined;
+  const [seconds, requests, days] = [readNumber("maxTtl"), readNumber("requests"), readNumber("days")];
   const prefixes = String(form.get("prefixes"))
     .split(/\r?\n/)
     .filter((line) => line !== "");

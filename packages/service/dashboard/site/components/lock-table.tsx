@@ -1,26 +1,33 @@
 import type { LockRow } from "../../../protocol/index.ts";
 import { now } from "../api/clock.ts";
-import { choose, linkTo } from "../state/route.ts";
-import { age, count } from "./format.ts";
-import { Text, Who } from "./text.tsx";
-import { Fence, Kind, TimeLeft } from "./values.tsx";
+import { linkTo, setViewParams } from "../state/route.ts";
+import { formatAge, formatCount } from "./format.ts";
+import { HolderLabel, SafeText } from "./text.tsx";
+import { FencingToken, KindLabel, TimeLeft } from "./values.tsx";
 import { Table } from "./view.tsx";
 
-export const SORTS = ["name", "held", "ends", "waiting"] as const;
-export type Sort = (typeof SORTS)[number];
+export const SORT_KEYS = ["name", "held", "ends", "waiting"] as const;
+export type SortKey = (typeof SORT_KEYS)[number];
 
-export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort }) {
+export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: SortKey }) {
   return (
     <Table
       class="locks"
       caption="Locks in use"
       columns={[
-        <Sortable by="name" title="Name" now={sort} down={false} key="name" />,
+        <SortableHeader by="name" title="Name" now={sort} descending={false} key="name" />,
         ["Kind", "wide", "116px"],
         ["Held by", "wide", "200px"],
-        <Sortable by="held" title="Held for" now={sort} class="wide number" width="124px" key="held" />,
-        <Sortable by="ends" title="Time left" now={sort} down={false} width="min(150px, 29vw)" key="ends" />,
-        <Sortable
+        <SortableHeader by="held" title="Held for" now={sort} class="wide number" width="124px" key="held" />,
+        <SortableHeader
+          by="ends"
+          title="Time left"
+          now={sort}
+          descending={false}
+          width="min(150px, 29vw)"
+          key="ends"
+        />,
+        <SortableHeader
           by="waiting"
           title="Queue"
           now={sort}
@@ -38,24 +45,24 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
   );
 }
 
-interface SortableProps {
-  readonly by: Sort;
-  readonly now: Sort;
-  readonly down?: boolean;
+interface SortableHeaderProps {
+  readonly by: SortKey;
+  readonly now: SortKey;
+  readonly descending?: boolean;
   readonly class?: string;
   readonly width?: string;
   readonly title: string;
 }
 
-function Sortable({ by, now, down = true, class: name, width, title }: SortableProps) {
+function SortableHeader({ by, now, descending = true, class: className, width, title }: SortableHeaderProps) {
   return (
     <th
       scope="col"
-      class={name}
+      class={className}
       style={{ width }}
-      {...(by === now && { "aria-sort": down ? ("descending" as const) : ("ascending" as const) })}
+      {...(by === now && { "aria-sort": descending ? ("descending" as const) : ("ascending" as const) })}
     >
-      <button type="button" class="sort" onClick={() => choose({ sort: by === "name" ? "" : by })}>
+      <button type="button" class="sort" onClick={() => setViewParams({ sort: by === "name" ? "" : by })}>
         {title}
       </button>
     </th>
@@ -68,23 +75,23 @@ function Row({ row }: { row: LockRow }) {
     <tr>
       <th scope="row">
         <a class="row-link" {...linkTo("locks", row.name)}>
-          <Text value={row.name} />
+          <SafeText value={row.name} />
         </a>
         <span class="narrow muted small">
-          <Kind value={row.kind} />
-          {holder && <span class="nowrap"> · {age(now.value - holder.since)}</span>}
+          <KindLabel value={row.kind} />
+          {holder && <span class="nowrap"> · {formatAge(now.value - holder.since)}</span>}
         </span>
       </th>
       <td class="wide">
-        <Kind value={row.kind} />
+        <KindLabel value={row.kind} />
       </td>
       <td class="wide">{holder ? <Holders row={row} holder={holder} /> : <span class="muted">none</span>}</td>
-      <td class="wide number">{holder ? age(now.value - holder.since) : ""}</td>
+      <td class="wide number">{holder ? formatAge(now.value - holder.since) : ""}</td>
       <td>{holder ? <TimeLeft {...holder} key={holder.hash} /> : <span class="muted">free</span>}</td>
       <td class="number">
         <Queue {...row} />
       </td>
-      <td class="widest number">{row.lastFence > 0 && <Fence value={row.lastFence} />}</td>
+      <td class="widest number">{row.lastFence > 0 && <FencingToken value={row.lastFence} />}</td>
     </tr>
   );
 }
@@ -94,11 +101,11 @@ function Queue({ waiting, gone = 0 }: LockRow) {
   return (
     <>
       {waiting > gone ? (
-        <span class="queue">{count(waiting - gone)}</span>
+        <span class="queue">{formatCount(waiting - gone)}</span>
       ) : (
         gone === 0 && <span class="muted">–</span>
       )}
-      {gone > 0 && <span class="block muted small">{count(gone)} stale</span>}
+      {gone > 0 && <span class="block muted small">{formatCount(gone)} stale</span>}
     </>
   );
 }
@@ -107,17 +114,17 @@ function Holders({ row, holder }: { row: LockRow; holder: NonNullable<LockRow["h
   const others = row.holders - 1;
   return (
     <>
-      <Who {...holder} />
+      <HolderLabel {...holder} />
       {others > 0 && (
-        <span class="muted" title={`and ${count(others)} more`}>
+        <span class="muted" title={`and ${formatCount(others)} more`}>
           {" "}
-          +{count(others)}
+          +{formatCount(others)}
         </span>
       )}
       {row.kind === "semaphore" && (
         <span class="muted">
           {" "}
-          · {count(row.used)} of {count(row.capacity)}
+          · {formatCount(row.used)} of {formatCount(row.capacity)}
         </span>
       )}
     </>

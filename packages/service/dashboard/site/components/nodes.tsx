@@ -1,37 +1,37 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { InspectionBody, NodesBody } from "../../../protocol/index.ts";
-import { useAnswer } from "../state/refresher.ts";
+import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
-import { age, duration } from "./format.ts";
-import { type MarkOf, State } from "./status-icons.tsx";
-import { Who } from "./text.tsx";
-import { Fence } from "./values.tsx";
-import { Table, Trouble } from "./view.tsx";
+import { formatAge, formatDuration } from "./format.ts";
+import { type IconSpec, StatusLabel } from "./status-icons.tsx";
+import { HolderLabel } from "./text.tsx";
+import { FencingToken } from "./values.tsx";
+import { ErrorNotice, Table } from "./view.tsx";
 
 type Node = NodesBody["nodes"][number];
 type Votes = NonNullable<InspectionBody["nodes"]>;
 
-const PACE = { everyMs: 30_000, gapMs: 5000 };
+const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 5000 };
 
 export function Nodes({ session }: { session: Session }) {
-  const refresher = useAnswer<NodesBody>(session, "/v1/nodes", {}, PACE);
+  const refresher = useQuery<NodesBody>(session, "/v1/nodes", {}, POLL_OPTIONS);
   const nodes = refresher.data.value?.nodes;
-  const none = nodes?.length === 0;
+  const hasNoNodes = nodes?.length === 0;
   useEffect(() => {
-    if (none) refresher.stop();
-  }, [none, refresher]);
-  if (nodes === undefined) return <Trouble error={refresher.error.value} />;
-  if (none) return null;
+    if (hasNoNodes) refresher.stop();
+  }, [hasNoNodes, refresher]);
+  if (nodes === undefined) return <ErrorNotice error={refresher.error.value} />;
+  if (hasNoNodes) return null;
   return (
     <section class="card" aria-labelledby="nodes">
       <h2 id="nodes">Nodes</h2>
-      <Trouble error={refresher.error.value} />
+      <ErrorNotice error={refresher.error.value} />
       <Table caption="Lock database nodes" columns={["Node", "State", ["Latency", "number"]]}>
         {nodes.map((node) => (
           <tr key={node.node}>
-            <Common {...node} />
-            <td class="number">{duration(node.latencyMs)}</td>
+            <NodeCells {...node} />
+            <td class="number">{formatDuration(node.latencyMs)}</td>
           </tr>
         ))}
       </Table>
@@ -49,18 +49,18 @@ export function NodeVotes({ nodes }: { nodes: Votes }) {
       >
         {nodes.map((node) => (
           <tr key={node.node}>
-            <Common {...node} />
+            <NodeCells {...node} />
             <td>
-              <Known of={node} none="no one">
-                {node.holder !== undefined && <Who hash={node.holder} />}
-              </Known>
+              <NodeValue of={node} none="no one">
+                {node.holder !== undefined && <HolderLabel hash={node.holder} />}
+              </NodeValue>
             </td>
             <td class="wide">
-              <Known of={node} none="none">
-                {node.fence > 0 && <Fence value={node.fence} />}
-              </Known>
+              <NodeValue of={node} none="none">
+                {node.fence > 0 && <FencingToken value={node.fence} />}
+              </NodeValue>
             </td>
-            <td class="number wide">{duration(node.latencyMs)}</td>
+            <td class="number wide">{formatDuration(node.latencyMs)}</td>
           </tr>
         ))}
       </Table>
@@ -68,23 +68,25 @@ export function NodeVotes({ nodes }: { nodes: Votes }) {
   );
 }
 
-const STATES: Readonly<Record<Node["state"], readonly [text: string, mark: MarkOf]>> = {
+const STATE_LABELS: Readonly<Record<Node["state"], readonly [text: string, icon: IconSpec]>> = {
   voting: ["voting", ["square", "accent"]],
   barred: ["not voting", ["ring", "second"]],
   silent: ["no response", ["cross", "bad"]],
   refused: ["error", ["diamond", "warn"]],
 };
 
-function Common({ node, state, barredForMs }: Node) {
-  const [text, mark] = STATES[state];
+function NodeCells({ node, state, barredForMs }: Node) {
+  const [text, icon] = STATE_LABELS[state];
   return (
     <>
       <th scope="row">{node}</th>
       <td>
-        <State mark={mark} text={text} />
+        <StatusLabel mark={icon} text={text} />
         {state === "barred" && (
           <span class="block muted small">
-            {barredForMs > 0 ? `starts voting in ${age(barredForMs)}` : "starts voting on the next request"}
+            {barredForMs > 0
+              ? `starts voting in ${formatAge(barredForMs)}`
+              : "starts voting on the next request"}
           </span>
         )}
       </td>
@@ -92,7 +94,15 @@ function Common({ node, state, barredForMs }: Node) {
   );
 }
 
-function Known({ of: { state }, none, children }: { of: Node; none: string; children: JSX.Element | false }) {
+function NodeValue({
+  of: { state },
+  none,
+  children,
+}: {
+  of: Node;
+  none: string;
+  children: JSX.Element | false;
+}) {
   if (state === "silent" || state === "refused") return <span class="muted">–</span>;
   return children || <span class="muted">{none}</span>;
 }

@@ -1,24 +1,24 @@
 import {
   type ExplainedKey,
   type ForgetResult,
-  NOT_FORGOTTEN,
+  NOT_FORGOTTEN_MESSAGES,
   type ReadableResult,
 } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { loadKey, mayReadKey } from "../state/once.ts";
+import { canReadKey, loadKey } from "../state/once.ts";
 import { useRefresher } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
-import { useSending } from "./dialog.tsx";
+import { useFormSubmit } from "./dialog.tsx";
 import { ForgetDialog } from "./forget-dialog.tsx";
-import { count } from "./format.ts";
-import { type MarkOf, RUN_MARKS, State } from "./status-icons.tsx";
-import { ErrorText, Metadata, Text } from "./text.tsx";
-import { At, FromNow } from "./values.tsx";
-import { Fact, Trouble } from "./view.tsx";
+import { formatCount } from "./format.ts";
+import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
+import { ErrorText, Metadata, SafeText } from "./text.tsx";
+import { AbsoluteTime, RelativeTime } from "./values.tsx";
+import { DetailItem, ErrorNotice } from "./view.tsx";
 
-const PACE = { everyMs: 15_000, gapMs: 400 };
+const POLL_OPTIONS = { everyMs: 15_000, minIntervalMs: 400 };
 
 interface Props {
   readonly session: Session;
@@ -30,46 +30,46 @@ interface Props {
 }
 
 export function OnceKeys({ session, keys, ...props }: Props) {
-  const allowed = keys.filter((key) => mayReadKey(session, key));
+  const allowed = keys.filter((key) => canReadKey(session, key));
   // Remount when the keys change, to clear the previous message and dialog.
   return allowed.length === 0 ? null : (
-    <Cards {...props} session={session} keys={allowed} key={JSON.stringify(allowed)} />
+    <KeyCards {...props} session={session} keys={allowed} key={JSON.stringify(allowed)} />
   );
 }
 
-function Cards({ session, keys, version, children }: Props) {
-  const reports = useRefresher([session], PACE, async () => {
-    const found = await Promise.all(keys.map((key) => loadKey(session, key)));
-    return found.filter((report) => report !== undefined);
+function KeyCards({ session, keys, version, children }: Props) {
+  const reports = useRefresher([session], POLL_OPTIONS, async () => {
+    const results = await Promise.all(keys.map((key) => loadKey(session, key)));
+    return results.filter((report) => report !== undefined);
   });
-  const loaded = useRef(version);
+  const loadedVersion = useRef(version);
   useEffect(() => {
-    if (loaded.current !== version) reports.poke();
-    loaded.current = version;
+    if (loadedVersion.current !== version) reports.poke();
+    loadedVersion.current = version;
   }, [version]);
-  const forgetting = useSignal<ExplainedKey | null>(null);
-  const answer = useSignal<ForgetResult | null>(null);
+  const keyToForget = useSignal<ExplainedKey | null>(null);
+  const forgetResult = useSignal<ForgetResult | null>(null);
   return (
     <>
-      <ForgetAnswer answer={answer.value} />
-      <Trouble error={reports.error.value} />
+      <ForgetResultMessage answer={forgetResult.value} />
+      <ErrorNotice error={reports.error.value} />
       {reports.data.value?.length === 0 && children}
       {reports.data.value?.map((report) => (
-        <Card
+        <KeyCard
           session={session}
           report={report}
-          onForget={() => (forgetting.value = report)}
+          onForget={() => (keyToForget.value = report)}
           key={report.key}
         />
       ))}
-      {forgetting.value !== null && (
+      {keyToForget.value !== null && (
         <ForgetDialog
           session={session}
-          report={forgetting.value}
-          onClose={() => (forgetting.value = null)}
-          onAnswered={(state) => {
-            forgetting.value = null;
-            answer.value = state;
+          report={keyToForget.value}
+          onClose={() => (keyToForget.value = null)}
+          onResult={(state) => {
+            keyToForget.value = null;
+            forgetResult.value = state;
             reports.poke();
           }}
         />
@@ -78,7 +78,7 @@ function Cards({ session, keys, version, children }: Props) {
   );
 }
 
-function ForgetAnswer({ answer }: { answer: ForgetResult | null }) {
+function ForgetResultMessage({ answer }: { answer: ForgetResult | null }) {
   if (answer === null || answer === "forgotten")
     return (
       <p class="said" role="status">
@@ -87,19 +87,19 @@ function ForgetAnswer({ answer }: { answer: ForgetResult | null }) {
     );
   return (
     <p class="notice" data-tone="warn" role="status">
-      {NOT_FORGOTTEN[answer]}
+      {NOT_FORGOTTEN_MESSAGES[answer]}
     </p>
   );
 }
 
-const STATES: Readonly<Record<ExplainedKey["state"], readonly [word: string, mark: MarkOf]>> = {
-  remembered: ["Stored", RUN_MARKS.succeeded],
-  running: ["Running", RUN_MARKS.running],
-  failed: ["Failed", RUN_MARKS.failed],
-  interrupted: ["Interrupted", RUN_MARKS.abandoned],
+const STATE_LABELS: Readonly<Record<ExplainedKey["state"], readonly [label: string, icon: IconSpec]>> = {
+  remembered: ["Stored", RUN_ICONS.succeeded],
+  running: ["Running", RUN_ICONS.running],
+  failed: ["Failed", RUN_ICONS.failed],
+  interrupted: ["Interrupted", RUN_ICONS.abandoned],
 };
 
-function Card({
+function KeyCard({
   session,
   report,
   onForget,
@@ -109,16 +109,16 @@ function Card({
   onForget: () => void;
 }) {
   const { key, state, attempts, startedAt, endedAt, keptUntil, error, fence, meaning, retryStatus } = report;
-  const [word, mark] = STATES[state];
+  const [label, icon] = STATE_LABELS[state];
   const retryFails = retryStatus !== undefined && retryStatus >= 400;
   return (
     <section class="card once-key" aria-label="Once key">
       <div class="lock-head">
         <h2>
           <span class="muted small block">Once key</span>
-          <Text value={key} title={false} />
+          <SafeText value={key} title={false} />
         </h2>
-        {session.mayAdminister && (
+        {session.canAdminister && (
           <button
             type="button"
             class="danger"
@@ -132,13 +132,13 @@ function Card({
       </div>
       <p>{meaning}</p>
       <dl class="facts">
-        <Fact name="State">
-          <State mark={retryFails ? RUN_MARKS.abandoned : mark} text={word} />
-        </Fact>
-        <Time name="Started" at={startedAt} />
-        <Time name="Ended" at={endedAt} />
-        <Fact name="Attempts">{count(attempts)}</Fact>
-        <Time name="Expires" at={keptUntil} />
+        <DetailItem name="State">
+          <StatusLabel mark={retryFails ? RUN_ICONS.abandoned : icon} text={label} />
+        </DetailItem>
+        <TimeDetail name="Started" at={startedAt} />
+        <TimeDetail name="Ended" at={endedAt} />
+        <DetailItem name="Attempts">{formatCount(attempts)}</DetailItem>
+        <TimeDetail name="Expires" at={keptUntil} />
       </dl>
       {error !== null && (
         <div>
@@ -151,22 +151,22 @@ function Card({
   );
 }
 
-function Time({ name, at }: { name: string; at: number | null }) {
+function TimeDetail({ name, at }: { name: string; at: number | null }) {
   if (at === null) return null;
   return (
-    <Fact name={name}>
-      <At at={at} />
+    <DetailItem name={name}>
+      <AbsoluteTime at={at} />
       <span class="block muted small">
-        <FromNow at={at} />
+        <RelativeTime at={at} />
       </span>
-    </Fact>
+    </DetailItem>
   );
 }
 
 /** Results may contain customer data, so they're only loaded on request. */
 function StoredResult({ session, of }: { session: Session; of: string }) {
   const result = useSignal<ReadableResult | null | undefined>(undefined);
-  const { wrong, busy, submit } = useSending(async () => {
+  const { errorMessage, busy, submit } = useFormSubmit(async () => {
     result.value = (await loadKey(session, of, { withResult: true }))?.readable ?? null;
   });
   if (result.value === null) return <p class="muted">No result is stored.</p>;
@@ -182,7 +182,7 @@ function StoredResult({ session, of }: { session: Session; of: string }) {
       <button type="submit" disabled={busy}>
         Show stored result
       </button>{" "}
-      {wrong !== "" && <span role="alert">{wrong}</span>}
+      {errorMessage !== "" && <span role="alert">{errorMessage}</span>}
     </form>
   );
 }

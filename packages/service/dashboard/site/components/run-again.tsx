@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { RunManyAgainAnswer } from "../../../protocol/index.ts";
-import { listWays, type Way } from "../state/run-now.ts";
-import { headline, type Run } from "../state/runs.ts";
+import { listRunInstructions, type RunInstructions } from "../state/run-now.ts";
+import { type Run, summarizeError } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
-import { plural } from "./format.ts";
-import { Text } from "./text.tsx";
+import { pluralize } from "./format.ts";
+import { SafeText } from "./text.tsx";
 
 const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>> = {
   reopened: "will run again on its next delivery",
@@ -25,38 +25,40 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function RunAgainDialog({ session, runs: given, onClose }: Props) {
+export function RunAgainDialog({ session, runs: initialRuns, onClose }: Props) {
   // Take a snapshot, because the list keeps refreshing while the dialog is open.
-  const { current: runs } = useRef(given.slice(0, MAX_RUNS));
-  const left = useSignal<ReadonlySet<Run>>(new Set(runs));
+  const { current: runs } = useRef(initialRuns.slice(0, MAX_RUNS));
+  const selectedRuns = useSignal<ReadonlySet<Run>>(new Set(runs));
   const results = useSignal<RunManyAgainAnswer["runs"] | null>(null);
   const force = runs.some(({ state }) => state === "succeeded");
-  const again = async () => {
-    const asked = [...left.value].map(({ job, occurrence }) => ({ job, occurrence }));
-    const answer = await session.api.send<RunManyAgainAnswer>("POST", "/v1/tasks/again", {
-      runs: asked,
+  const submit = async () => {
+    const requestedRuns = [...selectedRuns.value].map(({ job, occurrence }) => ({ job, occurrence }));
+    const response = await session.api.send<RunManyAgainAnswer>("POST", "/v1/tasks/again", {
+      runs: requestedRuns,
       ...(force && { force }),
     });
-    results.value = answer.runs;
+    results.value = response.runs;
   };
   const isDone = results.value !== null;
   const findResult = ({ job, occurrence }: Run) =>
     results.value?.find((result) => result.job === job && result.occurrence === occurrence);
-  const choose = (run: Run, chosen: boolean) => {
-    const next = new Set(left.value);
-    if (chosen) next.add(run);
+  const setSelected = (run: Run, isSelected: boolean) => {
+    const next = new Set(selectedRuns.value);
+    if (isSelected) next.add(run);
     else next.delete(run);
-    left.value = next;
+    selectedRuns.value = next;
   };
   return (
     <FormDialog
       title={
-        runs.length === 1 ? "Run this occurrence again?" : `Run ${plural(runs.length, "occurrence")} again?`
+        runs.length === 1
+          ? "Run this occurrence again?"
+          : `Run ${pluralize(runs.length, "occurrence")} again?`
       }
-      verb={isDone ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
+      submitLabel={isDone ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
       leave={isDone ? "Close" : "Cancel"}
-      disabled={left.value.size === 0}
-      send={again}
+      disabled={selectedRuns.value.size === 0}
+      send={submit}
       onClose={onClose}
     >
       <ul class="scroll again" role={isDone ? "status" : undefined}>
@@ -66,17 +68,17 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
               <input
                 type="checkbox"
                 hidden={runs.length === 1}
-                checked={left.value.has(run)}
+                checked={selectedRuns.value.has(run)}
                 disabled={isDone}
-                onChange={({ currentTarget }) => choose(run, currentTarget.checked)}
+                onChange={({ currentTarget }) => setSelected(run, currentTarget.checked)}
               />
               <span>
-                <Text value={run.job} title={false} /> <Text value={run.occurrence} title={false} />{" "}
+                <SafeText value={run.job} title={false} /> <SafeText value={run.occurrence} title={false} />{" "}
                 {isDone ? (
                   <strong>{RESULT_TEXTS[findResult(run)?.state ?? "unchanged"]}</strong>
                 ) : (
                   <span class="muted small">
-                    <Text value={headline(run.error ?? run.state)} />
+                    <SafeText value={summarizeError(run.error ?? run.state)} />
                   </span>
                 )}
               </span>
@@ -88,14 +90,14 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
       {!isDone && (
         <p>This doesn't start a run. It resets the attempt count so the job can run on its next delivery.</p>
       )}
-      {listWays([...left.value]).map((way) => (
-        <RunNow way={way} key={way.advice} />
+      {listRunInstructions([...selectedRuns.value]).map((instructions) => (
+        <RunInstructionsBlock instructions={instructions} key={instructions.advice} />
       ))}
     </FormDialog>
   );
 }
 
-function RunNow({ way: { advice, lines } }: { way: Way }) {
+function RunInstructionsBlock({ instructions: { advice, lines } }: { instructions: RunInstructions }) {
   return (
     <>
       <p>{advice}</p>
@@ -103,7 +105,7 @@ function RunNow({ way: { advice, lines } }: { way: Way }) {
         <code>
           {lines.map((line) => (
             <span class="block" key={line}>
-              <Text value={line} title={false} />
+              <SafeText value={line} title={false} />
             </span>
           ))}
         </code>

@@ -1,28 +1,28 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import { type Calendar, type Slot, STEPS, slotName, type Unit } from "../state/calendar.ts";
-import { Mark, RUN_MARKS } from "./status-icons.tsx";
+import { ARROW_KEY_STEPS_MS, type Calendar, type Slot, slotName, type Unit } from "../state/calendar.ts";
+import { RUN_ICONS, StatusIcon } from "./status-icons.tsx";
 
 interface Props {
   readonly calendar: Calendar;
   readonly unit: Unit;
   /** The slot whose runs are listed below; null for all runs. */
-  readonly chosen: number | null;
+  readonly selected: number | null;
   readonly onChoose: (from: number | null) => void;
 }
 
 /** The whole calendar is one tab stop. Arrow keys move between slots, and Enter lists a slot's runs. */
-export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
-  const place = useRef<HTMLDivElement>(null);
-  const active = useSignal<number | null>(null);
+export function RunCalendar({ calendar, unit, selected, onChoose }: Props) {
+  const gridRef = useRef<HTMLDivElement>(null);
+  const focusedSlotStart = useSignal<number | null>(null);
   const { slots, columns, rowLabels, columnLabels } = calendar;
-  const current = slots.find(({ from }) => from === (active.value ?? chosen)) ?? slots.at(-1);
-  const move = (event: KeyboardEvent) => {
-    const to = current && target(event.key, slots, current, unit);
-    if (to === undefined) return;
+  const current = slots.find(({ from }) => from === (focusedSlotStart.value ?? selected)) ?? slots.at(-1);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const nextSlot = current && findTargetSlot(event.key, slots, current, unit);
+    if (nextSlot === undefined) return;
     event.preventDefault();
-    active.value = to.from;
-    place.current?.querySelector<HTMLElement>(`[data-from="${to.from}"]`)?.focus();
+    focusedSlotStart.value = nextSlot.from;
+    gridRef.current?.querySelector<HTMLElement>(`[data-from="${nextSlot.from}"]`)?.focus();
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form fields.
@@ -30,9 +30,9 @@ export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
       class="calendar"
       role="group"
       aria-label={`Runs by ${unit}. Use the arrow keys to navigate.`}
-      ref={place}
+      ref={gridRef}
       style={{ "--columns": columns }}
-      onKeyDown={move}
+      onKeyDown={onKeyDown}
     >
       {columnLabels.map(
         (label, column) =>
@@ -66,16 +66,16 @@ export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
           class="slot"
           key={slot.from}
           data-from={slot.from}
-          data-tone={RUN_MARKS[slot.state][1]}
+          data-tone={RUN_ICONS[slot.state][1]}
           aria-label={slotText(slot, unit)}
-          aria-pressed={chosen === slot.from}
+          aria-pressed={selected === slot.from}
           title={slotText(slot, unit)}
           tabIndex={slot === current ? 0 : -1}
           style={{ gridRow: slot.row + 2, gridColumn: slot.column + 2 }}
-          onFocus={() => (active.value = slot.from)}
-          onClick={() => onChoose(chosen === slot.from ? null : slot.from)}
+          onFocus={() => (focusedSlotStart.value = slot.from)}
+          onClick={() => onChoose(selected === slot.from ? null : slot.from)}
         >
-          <Mark of={RUN_MARKS[slot.state]} />
+          <StatusIcon of={RUN_ICONS[slot.state]} />
         </button>
       ))}
     </div>
@@ -83,26 +83,26 @@ export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
 }
 
 function slotText({ from, runs }: Slot, unit: Unit): string {
-  const counts = Object.keys(RUN_MARKS)
+  const counts = Object.keys(RUN_ICONS)
     .map((state) => [runs.filter((run) => run.state === state).length, state] as const)
-    .filter(([many]) => many > 0)
-    .map(([many, state]) => `${many} ${state}`);
+    .filter(([count]) => count > 0)
+    .map(([count, state]) => `${count} ${state}`);
   return `${slotName(unit, from)}: ${counts.join(", ")}`;
 }
 
 /** Returns the next nonempty slot in the key's direction. */
-function target(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
-  const { right, down } = STEPS[unit];
+function findTargetSlot(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
+  const { right, down } = ARROW_KEY_STEPS_MS[unit];
   // How far to move, in ms. It's reduced by 5% below, because daylight saving time can shorten a day to 23 hours.
-  const least = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
+  const stepMs = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
   if (key === "Home") return slots[0];
   if (key === "End") return slots.at(-1);
-  if (least === undefined) return undefined;
-  const limit = from + least * 0.95;
-  const later = least > 0;
-  const beyond = later
+  if (stepMs === undefined) return undefined;
+  const limit = from + stepMs * 0.95;
+  const isForward = stepMs > 0;
+  const nextSlot = isForward
     ? slots.find((slot) => slot.from >= limit)
     : slots.findLast((slot) => slot.from <= limit);
-  if (beyond !== undefined) return beyond;
-  return later ? slots.find((slot) => slot.from > from) : slots.findLast((slot) => slot.from < from);
+  if (nextSlot !== undefined) return nextSlot;
+  return isForward ? slots.find((slot) => slot.from > from) : slots.findLast((slot) => slot.from < from);
 }

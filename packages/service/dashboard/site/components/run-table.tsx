@@ -1,29 +1,33 @@
 import { useSignal } from "@preact/signals";
 import { now } from "../api/clock.ts";
-import { headline, isLatestRun, listFailures, type Run, tookMs } from "../state/runs.ts";
+import { isLatestRun, listFailures, type Run, runDurationMs, summarizeError } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
-import { age, count, duration } from "./format.ts";
+import { formatAge, formatCount, formatDuration } from "./format.ts";
 import { RunAgainDialog } from "./run-again.tsx";
-import { RUN_MARKS, State } from "./status-icons.tsx";
-import { ErrorText, Metadata, Text } from "./text.tsx";
-import { At } from "./values.tsx";
-import { Table, useFolded } from "./view.tsx";
+import { RUN_ICONS, StatusLabel } from "./status-icons.tsx";
+import { ErrorText, Metadata, SafeText } from "./text.tsx";
+import { AbsoluteTime } from "./values.tsx";
+import { Table, useCollapsedRows } from "./view.tsx";
 
-const FIRST = 25;
+const INITIAL_ROWS = 25;
 /** Longer or multiline errors are collapsed. */
-const SHORT = 140;
+const MAX_ERROR_LENGTH = 140;
 
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {
-  const again = useSignal<readonly Run[] | null>(null);
-  const failures = session.mayAdminister ? listFailures(runs) : [];
-  const mayRunAgain = (run: Run) =>
-    failures.includes(run) || (session.mayAdminister && run.state === "succeeded" && isLatestRun(run, runs));
-  const { shown, more } = useFolded(runs, FIRST, `Show all ${count(runs.length)}`);
+  const runsToRerun = useSignal<readonly Run[] | null>(null);
+  const failures = session.canAdminister ? listFailures(runs) : [];
+  const canRunAgain = (run: Run) =>
+    failures.includes(run) || (session.canAdminister && run.state === "succeeded" && isLatestRun(run, runs));
+  const { shown, showMoreButton } = useCollapsedRows(
+    runs,
+    INITIAL_ROWS,
+    `Show all ${formatCount(runs.length)}`,
+  );
   return (
     <>
       {failures.length > 1 && (
-        <button type="button" class="small-button" onClick={() => (again.value = failures)}>
-          Run all {count(failures.length)} failed occurrences again…
+        <button type="button" class="small-button" onClick={() => (runsToRerun.value = failures)}>
+          Run all {formatCount(failures.length)} failed occurrences again…
         </button>
       )}
       <Table
@@ -39,54 +43,68 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
         ]}
       >
         {shown.map((run) => (
-          <Row run={run} key={run.id} onAgain={mayRunAgain(run) ? () => (again.value = [run]) : undefined} />
+          <Row
+            run={run}
+            key={run.id}
+            onRunAgain={canRunAgain(run) ? () => (runsToRerun.value = [run]) : undefined}
+          />
         ))}
       </Table>
-      {again.value !== null && (
-        <RunAgainDialog session={session} runs={again.value} onClose={() => (again.value = null)} />
+      {runsToRerun.value !== null && (
+        <RunAgainDialog
+          session={session}
+          runs={runsToRerun.value}
+          onClose={() => (runsToRerun.value = null)}
+        />
       )}
-      {more}
+      {showMoreButton}
     </>
   );
 }
 
-function Row({ run, onAgain }: { run: Run; onAgain: (() => void) | undefined }) {
-  const host = run.host === null ? <span class="muted">–</span> : <Text value={run.host} />;
+function Row({ run, onRunAgain }: { run: Run; onRunAgain: (() => void) | undefined }) {
+  const host = run.host === null ? <span class="muted">–</span> : <SafeText value={run.host} />;
   return (
     <tr>
       <th scope="row" class="occurrence">
-        {run.scheduledAt === null ? <Text value={run.occurrence} /> : <At at={run.scheduledAt} />}
+        {run.scheduledAt === null ? (
+          <SafeText value={run.occurrence} />
+        ) : (
+          <AbsoluteTime at={run.scheduledAt} />
+        )}
         {run.host !== null && <span class="narrow muted small">{host}</span>}
       </th>
       <td class="became">
-        <State mark={RUN_MARKS[run.state]} text={run.state} />
-        {run.state === "skipped" && <span class="muted">: {why(run)}</span>}
+        <StatusLabel mark={RUN_ICONS[run.state]} text={run.state} />
+        {run.state === "skipped" && <span class="muted">: {describeSkip(run)}</span>}
         <Details run={run} />
-        {onAgain && (
-          <button type="button" class="small-button" onClick={onAgain}>
+        {onRunAgain && (
+          <button type="button" class="small-button" onClick={onRunAgain}>
             Run again…
           </button>
         )}
       </td>
-      <td class="wide number">{run.attempt === 0 || run.state === "skipped" ? "" : count(run.attempt)}</td>
+      <td class="wide number">
+        {run.attempt === 0 || run.state === "skipped" ? "" : formatCount(run.attempt)}
+      </td>
       <td class="wide">
-        {run.state === "missed" ? <span class="muted">never</span> : <At at={run.startedAt} />}
+        {run.state === "missed" ? <span class="muted">never</span> : <AbsoluteTime at={run.startedAt} />}
       </td>
       <td class="number">
-        <Took run={run} />
+        <RunDuration run={run} />
       </td>
       <td class="wide actor">{host}</td>
     </tr>
   );
 }
 
-function Took({ run }: { run: Run }) {
-  const ms = tookMs(run);
-  if (ms !== undefined) return <>{duration(ms)}</>;
+function RunDuration({ run }: { run: Run }) {
+  const ms = runDurationMs(run);
+  if (ms !== undefined) return <>{formatDuration(ms)}</>;
   if (run.state !== "running") return <span class="muted">–</span>;
   return (
     <>
-      {age(now.value - run.startedAt)}
+      {formatAge(now.value - run.startedAt)}
       <span class="block muted small">so far</span>
     </>
   );
@@ -94,21 +112,21 @@ function Took({ run }: { run: Run }) {
 
 function Details({ run: { error, metadata } }: { run: Run }) {
   if (error === null && metadata === null) return null;
-  const first = headline(error ?? "");
-  const cut = error !== null && (error !== first || first.length > SHORT);
+  const firstLine = summarizeError(error ?? "");
+  const isTruncated = error !== null && (error !== firstLine || firstLine.length > MAX_ERROR_LENGTH);
   return (
     <>
       {error !== null && (
         <p class="run-error">
-          <Text value={cut ? `${first.slice(0, SHORT)}…` : error} title={false} />
+          <SafeText value={isTruncated ? `${firstLine.slice(0, MAX_ERROR_LENGTH)}…` : error} title={false} />
         </p>
       )}
-      {(cut || metadata !== null) && (
+      {(isTruncated || metadata !== null) && (
         <details>
           <summary>
-            {cut ? (metadata === null ? "Full error" : "Full error and metadata") : "Metadata"}
+            {isTruncated ? (metadata === null ? "Full error" : "Full error and metadata") : "Metadata"}
           </summary>
-          {cut && <ErrorText error={error} />}
+          {isTruncated && <ErrorText error={error} />}
           {metadata !== null && <Metadata value={metadata} />}
         </details>
       )}
@@ -116,7 +134,7 @@ function Details({ run: { error, metadata } }: { run: Run }) {
   );
 }
 
-const WHY: Readonly<Record<NonNullable<Run["why"]>, string>> = {
+const SKIP_REASONS: Readonly<Record<NonNullable<Run["why"]>, string>> = {
   succeeded: "already succeeded",
   running: "already running elsewhere",
   "too-soon": "too soon after another run",
@@ -124,6 +142,6 @@ const WHY: Readonly<Record<NonNullable<Run["why"]>, string>> = {
   exhausted: "no attempts left",
 };
 
-function why(run: Run): string {
-  return run.why === undefined ? "" : WHY[run.why];
+function describeSkip(run: Run): string {
+  return run.why === undefined ? "" : SKIP_REASONS[run.why];
 }

@@ -12,10 +12,10 @@ const SHAPES = {
 };
 
 /** A CSS variable name. */
-export type Colour = "muted" | "good" | "accent" | "second" | "bad" | "warn" | "waiting";
-export type MarkOf = readonly [shape: keyof typeof SHAPES, colour: Colour];
+export type Color = "muted" | "good" | "accent" | "second" | "bad" | "warn" | "waiting";
+export type IconSpec = readonly [shape: keyof typeof SHAPES, color: Color];
 
-export const RUN_MARKS: Readonly<Record<RunState, MarkOf>> = {
+export const RUN_ICONS: Readonly<Record<RunState, IconSpec>> = {
   succeeded: ["square", "accent"],
   failed: ["cross", "bad"],
   abandoned: ["diamond", "warn"],
@@ -24,29 +24,29 @@ export const RUN_MARKS: Readonly<Record<RunState, MarkOf>> = {
   skipped: ["bar", "muted"],
 };
 
-export function Mark({ of: [shape, colour] }: { of: MarkOf }) {
+export function StatusIcon({ of: [shape, color] }: { of: IconSpec }) {
   return (
     <svg class="mark" viewBox="-1 -1 2 2" aria-hidden="true">
-      <path d={SHAPES[shape]} fill={`var(--${colour})`} fill-rule="evenodd" />
+      <path d={SHAPES[shape]} fill={`var(--${color})`} fill-rule="evenodd" />
     </svg>
   );
 }
 
-export function State({ mark, text }: { mark: MarkOf; text: string }) {
+export function StatusLabel({ mark, text }: { mark: IconSpec; text: string }) {
   return (
     <span class="run-state" data-tone={mark[1]}>
-      <Mark of={mark} />
+      <StatusIcon of={mark} />
       {text}
     </span>
   );
 }
 
-export function Legend({ of }: { of: readonly (readonly [label: string, mark: MarkOf])[] }) {
+export function Legend({ of }: { of: readonly (readonly [label: string, mark: IconSpec])[] }) {
   return (
     <ul class="legend">
       {of.map(([label, mark]) => (
         <li key={label}>
-          <Mark of={mark} /> {label}
+          <StatusIcon of={mark} /> {label}
         </li>
       ))}
     </ul>

@@ -1,24 +1,24 @@
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
-import { nameInMetadata } from "../../../protocol/shared-types.ts";
+import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/clock.ts";
-import { useAnswer } from "../state/refresher.ts";
+import { useQuery } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import { describeProblem, stateOfJob } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
-import { age, count, plural } from "./format.ts";
-import { Text } from "./text.tsx";
-import { since } from "./values.tsx";
+import { formatAge, formatCount, pluralize } from "./format.ts";
+import { SafeText } from "./text.tsx";
+import { formatElapsed } from "./values.tsx";
 
-const ROWS = 5;
-const OLD_MS = 60_000;
-const RECENT_MS = 86_400_000;
-const PACE = { everyMs: 15_000, gapMs: 3000 };
+const MAX_ROWS = 5;
+const STALE_AFTER_MS = 60_000;
+const LOSS_WINDOW_MS = 86_400_000;
+const POLL_OPTIONS = { everyMs: 15_000, minIntervalMs: 3000 };
 
-export function Stuck({ session }: { session: Session }) {
-  const stuck = useAnswer<StuckBody>(session, "/v1/stuck", {}, PACE);
+export function ProblemsPanel({ session }: { session: Session }) {
+  const stuck = useQuery<StuckBody>(session, "/v1/stuck", {}, POLL_OPTIONS);
   const data = stuck.data.value;
   if (data === null) return null;
-  const losses = data.losses.filter(({ at }) => now.value - at < RECENT_MS);
+  const losses = data.losses.filter(({ at }) => now.value - at < LOSS_WINDOW_MS);
   const { mostWaited, longestHeld, waiting, uncheckedQueues } = data.locks;
   if (
     longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 &&
@@ -29,13 +29,13 @@ export function Stuck({ session }: { session: Session }) {
     <section class="stuck" aria-label="Problems">
       <Card
         title="Longest queues"
-        about={waiting === 0 ? "" : `${uncheckedQueues ? "up to " : ""}${count(waiting)} waiting`}
+        description={waiting === 0 ? "" : `${uncheckedQueues ? "up to " : ""}${formatCount(waiting)} waiting`}
         none="No waiters."
         lines={mostWaited.map((lock) => ({
           name: lock.name,
           tone: "warn",
-          value: `${count(lock.waiting - (lock.gone ?? 0))} waiting`,
-          about: describeQueue(lock),
+          value: `${formatCount(lock.waiting - (lock.gone ?? 0))} waiting`,
+          description: describeQueue(lock),
         }))}
       />
       <Card
@@ -43,8 +43,8 @@ export function Stuck({ session }: { session: Session }) {
         none="No locks are held."
         lines={longestHeld.map((lock) => ({
           name: lock.name,
-          value: lock.holder === undefined ? "" : since(lock.holder.since),
-          about: heldBy(lock),
+          value: lock.holder === undefined ? "" : formatElapsed(lock.holder.since),
+          description: describeHolder(lock),
         }))}
       />
       <Card
@@ -53,20 +53,20 @@ export function Stuck({ session }: { session: Session }) {
         lines={losses.map((event) => ({
           name: event.name,
           tone: "bad",
-          value: `${since(event.at)} ago`,
-          about: describeLoss(event),
+          value: `${formatElapsed(event.at)} ago`,
+          description: describeLoss(event),
         }))}
       />
       <Card
         title="Jobs with problems"
-        about={describeJobs(data)}
+        description={describeJobs(data)}
         none={data.jobs.total === 0 ? "No jobs." : "No failed or overdue jobs."}
         lines={data.jobs.worst.map((job) => ({
           name: job.job,
           kind: "jobs",
           tone: "bad",
           value: stateOfJob(job) ?? "",
-          about: describeProblem(job, since) ?? "",
+          description: describeProblem(job, formatElapsed) ?? "",
         }))}
       />
     </section>
@@ -75,20 +75,20 @@ export function Stuck({ session }: { session: Session }) {
 
 function describeJobs({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody): string {
   return [
-    ...(inTrouble > ROWS ? [plural(inTrouble, "job")] : []),
+    ...(inTrouble > MAX_ROWS ? [pluralize(inTrouble, "job")] : []),
     ...(complete ? [] : ["incomplete"]),
-    ...(asOf - readAt > OLD_MS ? [`as of ${since(readAt)} ago`] : []),
+    ...(asOf - readAt > STALE_AFTER_MS ? [`as of ${formatElapsed(readAt)} ago`] : []),
   ].join(", ");
 }
 
 function describeQueue({ waitingSince, gone = 0 }: LockRow): string {
-  const others = gone === 0 ? "" : `; plus ${count(gone)} stale`;
-  return waitingSince === undefined ? "" : `longest wait: ${age(now.value - waitingSince)}${others}`;
+  const staleText = gone === 0 ? "" : `; plus ${formatCount(gone)} stale`;
+  return waitingSince === undefined ? "" : `longest wait: ${formatAge(now.value - waitingSince)}${staleText}`;
 }
 
-function heldBy({ holder }: LockRow): string {
+function describeHolder({ holder }: LockRow): string {
   if (holder === undefined) return "not held";
-  return `by ${nameInMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8)}`;
+  return `by ${displayNameFromMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8)}`;
 }
 
 function describeLoss({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
@@ -97,36 +97,36 @@ function describeLoss({ type, actor, actorLabel = actor, reason }: LockEventBody
 
 interface CardProps {
   readonly title: string;
-  readonly about?: string;
+  readonly description?: string;
   readonly none: string;
   readonly lines: readonly {
     readonly kind?: "locks" | "jobs";
     readonly name: string;
     readonly value: string;
     readonly tone?: "warn" | "bad";
-    readonly about: string;
+    readonly description: string;
   }[];
 }
 
-function Card({ title, about, none, lines }: CardProps) {
+function Card({ title, description, none, lines }: CardProps) {
   return (
     <section class="card">
       <h2>
-        {title} {about && <span class="muted small">{about}</span>}
+        {title} {description && <span class="muted small">{description}</span>}
       </h2>
       {lines.length === 0 && <p class="muted">{none}</p>}
       <ul>
-        {lines.slice(0, ROWS).map(({ kind = "locks", name, value, tone, about }, index) => (
+        {lines.slice(0, MAX_ROWS).map(({ kind = "locks", name, value, tone, description }, index) => (
           <li key={index}>
             <a {...linkTo(kind, name)}>
               <span class="stuck-name">
-                <Text value={name} />
+                <SafeText value={name} />
               </span>
               <span class="stuck-value" data-tone={tone}>
                 {value}
               </span>
               <span class="muted small stuck-about">
-                <Text value={about} />
+                <SafeText value={description} />
               </span>
             </a>
           </li>

@@ -1,12 +1,12 @@
-import { nameInMetadata } from "../../../protocol/shared-types.ts";
-import { plain, shaped } from "./format.ts";
+import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
+import { escapeInvisible, splitAtInvisible } from "./format.ts";
 
 /** Renders untrusted text so it can't inject markup, change the surrounding text direction, or hide characters. */
 
-export function Text({ value, title }: { value: string; title?: boolean }) {
+export function SafeText({ value, title }: { value: string; title?: boolean }) {
   return (
-    <bdi class="text" title={title === false ? undefined : plain(value)}>
-      {shaped(value).map((part, index) =>
+    <bdi class="text" title={title === false ? undefined : escapeInvisible(value)}>
+      {splitAtInvisible(value).map((part, index) =>
         index % 2 === 0 ? (
           part
         ) : (
@@ -28,7 +28,7 @@ export function Metadata({ value }: { value: unknown }) {
         <span key={index}>
           {index > 0 && "\n"}
           {/^ */.exec(line)?.[0]}
-          <Text value={line.trimStart()} title={false} />
+          <SafeText value={line.trimStart()} title={false} />
         </span>
       ))}
     </pre>
@@ -43,34 +43,34 @@ export function ErrorText({ error }: { error: string }) {
   return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;
 }
 
-const ONE_LINE = 90;
+const MAX_INLINE_LENGTH = 90;
 
 export function MetadataLine({ value }: { value: unknown }) {
   const line = typeof value === "string" ? value : JSON.stringify(value);
-  if (line.length <= ONE_LINE && !line.includes("\n")) return <Metadata value={line} />;
+  if (line.length <= MAX_INLINE_LENGTH && !line.includes("\n")) return <Metadata value={line} />;
   return (
     <details class="metadata-line">
       <summary>
-        <Text value={line.slice(0, 2 * ONE_LINE)} title={false} />
+        <SafeText value={line.slice(0, 2 * MAX_INLINE_LENGTH)} title={false} />
       </summary>
       <Metadata value={value} />
     </details>
   );
 }
 
-interface WhoProps {
+interface HolderLabelProps {
   readonly hash: string;
   readonly metadata?: unknown;
   readonly actor?: string | undefined;
 }
 
-export function Who({ hash, metadata, actor }: WhoProps) {
-  const names = [...new Set([nameInMetadata(metadata), actor])].filter((name) => name !== undefined);
+export function HolderLabel({ hash, metadata, actor }: HolderLabelProps) {
+  const names = [...new Set([displayNameFromMetadata(metadata), actor])].filter((name) => name !== undefined);
   return (
     <span class="holder">
       {names.map((name, index) => (
         <span class={index === 0 ? "called" : "muted"} key={name}>
-          <Text value={name} />{" "}
+          <SafeText value={name} />{" "}
         </span>
       ))}
       <code class="who" title={`Attempt hash (SHA-1): ${hash}`}>

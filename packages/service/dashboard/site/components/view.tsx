@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { ApiError } from "../api/client.ts";
 import type { Refresher } from "../state/refresher.ts";
-import { duration } from "./format.ts";
+import { formatDuration } from "./format.ts";
 
 /** Screen readers resume here after navigation. */
 export function Title({ children }: { children: ComponentChildren }) {
@@ -13,38 +13,38 @@ export function Title({ children }: { children: ComponentChildren }) {
   );
 }
 
-interface LoadedProps<T> {
+interface QueryResultProps<T> {
   readonly from: Refresher<T>;
   readonly rows?: number;
   readonly children: (data: T) => ComponentChildren;
 }
 
-export function Loaded<T>({ from: { data, error }, rows = 5, children }: LoadedProps<T>) {
+export function QueryResult<T>({ from: { data, error }, rows = 5, children }: QueryResultProps<T>) {
   return (
     <>
-      <Trouble error={error.value} />
+      <ErrorNotice error={error.value} />
       {data.value === null ? error.value === null && <Loading rows={rows} /> : children(data.value)}
     </>
   );
 }
 
-export function Trouble({ error }: { error: ApiError | null }) {
+export function ErrorNotice({ error }: { error: ApiError | null }) {
   if (error === null) return null;
   return (
     <p class="notice" data-tone={error.status === 403 ? "warn" : "bad"} role="alert">
-      {headline(error)} <span class="muted">{error.message}</span>
+      {errorHeadline(error)} <span class="muted">{error.message}</span>
     </p>
   );
 }
 
-function headline({ status, retryAfterMs }: ApiError): string {
+function errorHeadline({ status, retryAfterMs }: ApiError): string {
   if (status === 0) return "This data may be out of date.";
   if (status === 403) return "Your key doesn't have permission to view this.";
-  if (status === 429) return `Too many requests. Retrying in ${duration(retryAfterMs ?? 1000)}.`;
+  if (status === 429) return `Too many requests. Retrying in ${formatDuration(retryAfterMs ?? 1000)}.`;
   return "Couldn't refresh this data.";
 }
 
-export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {
+export function EmptyState({ title, children }: { title: string; children?: ComponentChildren }) {
   return (
     <div class="empty">
       <p class="empty-title">{title}</p>
@@ -63,7 +63,7 @@ function Loading({ rows }: { rows: number }) {
   );
 }
 
-export function Fact({ name, children }: { name: string; children: ComponentChildren }) {
+export function DetailItem({ name, children }: { name: string; children: ComponentChildren }) {
   return (
     <div>
       <dt>{name}</dt>
@@ -72,20 +72,20 @@ export function Fact({ name, children }: { name: string; children: ComponentChil
   );
 }
 
-export function useFolded<T>(
+export function useCollapsedRows<T>(
   rows: readonly T[],
-  first: number,
-  verb: string,
-  name?: string,
-): { shown: readonly T[]; more: JSX.Element | null } {
-  const all = useSignal(false);
-  if (all.value || rows.length <= first) return { shown: rows, more: null };
-  const more = (
-    <button type="button" class={name} onClick={() => (all.value = true)}>
-      {verb}
+  initialCount: number,
+  buttonLabel: string,
+  buttonClass?: string,
+): { shown: readonly T[]; showMoreButton: JSX.Element | null } {
+  const isExpanded = useSignal(false);
+  if (isExpanded.value || rows.length <= initialCount) return { shown: rows, showMoreButton: null };
+  const showMoreButton = (
+    <button type="button" class={buttonClass} onClick={() => (isExpanded.value = true)}>
+      {buttonLabel}
     </button>
   );
-  return { shown: rows.slice(0, first), more };
+  return { shown: rows.slice(0, initialCount), showMoreButton };
 }
 
 interface TableProps {
@@ -101,9 +101,9 @@ interface TableProps {
   readonly children: ComponentChildren;
 }
 
-export function Table({ class: name, caption, columns, children }: TableProps) {
+export function Table({ class: className, caption, columns, children }: TableProps) {
   return (
-    <table class={name}>
+    <table class={className}>
       {caption !== undefined && <caption class="unseen">{caption}</caption>}
       <thead>
         <tr>

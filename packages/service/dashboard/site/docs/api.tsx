@@ -1,6 +1,6 @@
 import { signal, useSignal } from "@preact/signals";
 
-export interface Api {
+export interface OpenApiDocument {
   readonly info: { readonly title: string; readonly version: string; readonly description?: string };
   readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
   readonly components: {
@@ -55,45 +55,62 @@ export interface Schema {
   readonly maxLength?: number;
 }
 
-function resolved<T extends object>(api: Api, part: T | Reference): T {
+function resolveRef<T extends object>(api: OpenApiDocument, part: T | Reference): T {
   const { $ref } = part as Partial<Reference>;
   if ($ref === undefined) return part as T;
   const path = $ref.replace("#/", "").split("/");
-  return path.reduce<unknown>((at, key) => (at as Record<string, unknown>)[key], api) as T;
+  return path.reduce<unknown>((node, key) => (node as Record<string, unknown>)[key], api) as T;
 }
 
 /** A short description of a type, such as `integer, 10 to 86400000` or `list of Lease`. */
 export function describeType(schema: Schema): string {
-  const { $ref, type, items, enum: values, const: only, minimum, maximum, minLength, maxLength } = schema;
+  const {
+    $ref,
+    type,
+    items,
+    enum: values,
+    const: constValue,
+    minimum,
+    maximum,
+    minLength,
+    maxLength,
+  } = schema;
   const choices = schema.anyOf ?? schema.oneOf;
   if ($ref !== undefined) return $ref.split("/").at(-1) ?? "";
   if (choices) return [...new Set(choices.map(describeType))].join(" or ");
   if (schema.allOf) return schema.allOf.map(describeType).join(" and ");
   if (values) return values.map((value) => JSON.stringify(value)).join(" or ");
-  if (only !== undefined) return JSON.stringify(only);
+  if (constValue !== undefined) return JSON.stringify(constValue);
   const name = items ? `list of ${describeType(items)}` : [type ?? "any"].flat().join(" or ");
-  const [least, most] = [minimum ?? minLength, maximum ?? maxLength];
-  const range = most === undefined ? (least ? `at least ${least}` : "") : `${least ?? 0} to ${most}`;
+  const [min, max] = [minimum ?? minLength, maximum ?? maxLength];
+  const range = max === undefined ? (min ? `at least ${min}` : "") : `${min ?? 0} to ${max}`;
   return (range && `${name}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || name;
 }
 
-export function outline(api: Api, schema: Schema, indent = ""): string {
-  const { properties = {}, required = [], anyOf, oneOf, allOf, items } = resolved(api, schema);
-  const own = Object.entries(properties).map(([name, property]) => {
-    const { description } = resolved(api, property);
+export function formatSchema(api: OpenApiDocument, schema: Schema, indent = ""): string {
+  const { properties = {}, required = [], anyOf, oneOf, allOf, items } = resolveRef(api, schema);
+  const propertyLines = Object.entries(properties).map(([name, property]) => {
+    const { description } = resolveRef(api, property);
     const line = `${indent}${name}${required.includes(name) ? "" : "?"}: ${describeType(property)}`;
-    return `${line}${description ? `  // ${description}` : ""}\n${outline(api, property, `${indent}  `)}`;
+    return `${line}${description ? `  // ${description}` : ""}\n${formatSchema(api, property, `${indent}  `)}`;
   });
   const parts = anyOf ?? oneOf ?? allOf ?? (items ? [items] : []);
-  return [...own, ...parts.map((part) => outline(api, part, indent))].join("");
+  return [...propertyLines, ...parts.map((part) => formatSchema(api, part, indent))].join("");
 }
 
-function createExample(api: Api, schema: Schema): unknown {
-  const { example, examples, default: standard, properties, required = [], ...whole } = resolved(api, schema);
-  const own = example ?? examples?.[0] ?? standard;
-  if (own !== undefined) return own;
+function createExample(api: OpenApiDocument, schema: Schema): unknown {
+  const {
+    example,
+    examples,
+    default: defaultValue,
+    properties,
+    required = [],
+    ...rest
+  } = resolveRef(api, schema);
+  const explicitExample = example ?? examples?.[0] ?? defaultValue;
+  if (explicitExample !== undefined) return explicitExample;
   if (!properties)
-    return whole.items ? [createExample(api, whole.items)] : whole.type === "string" ? "" : undefined;
+    return rest.items ? [createExample(api, rest.items)] : rest.type === "string" ? "" : undefined;
   const parts = Object.entries(properties).filter(([name]) => required.includes(name));
   return Object.fromEntries(parts.map(([name, part]) => [name, createExample(api, part)]));
 }
@@ -106,60 +123,60 @@ export function Prose({ text = "" }: { text?: string | undefined }) {
 }
 
 /** The API key for requests from this page. Never persisted. */
-export const key = signal("");
+export const apiKey = signal("");
 
-export interface EntryProps {
-  readonly api: Api;
+export interface OperationProps {
+  readonly api: OpenApiDocument;
   readonly path: string;
   readonly method: string;
   readonly operation: Operation;
 }
 
-export function Try({ api, method, path, operation }: EntryProps) {
-  const answer = useSignal("");
-  const running = useSignal<AbortController | undefined>(undefined);
-  const parameters = (operation.parameters ?? []).map((part) => resolved<Parameter>(api, part));
+export function TryItForm({ api, method, path, operation }: OperationProps) {
+  const responseText = useSignal("");
+  const activeRequest = useSignal<AbortController | undefined>(undefined);
+  const parameters = (operation.parameters ?? []).map((part) => resolveRef<Parameter>(api, part));
   const [body] = Object.values(operation.requestBody?.content ?? {});
 
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const controller = new AbortController();
-    running.value = controller;
-    answer.value = "";
+    activeRequest.value = controller;
+    responseText.value = "";
     try {
-      const given = new FormData(event.currentTarget as HTMLFormElement);
-      const [url, headers] = addressed(path, parameters, given);
+      const form = new FormData(event.currentTarget as HTMLFormElement);
+      const [url, headers] = buildUrlAndHeaders(path, parameters, form);
       if (body) headers.set("content-type", "application/json");
       const response = await fetch(url, {
         method,
         headers,
         signal: controller.signal,
-        ...(body && { body: String(given.get("body")) }),
+        ...(body && { body: String(form.get("body")) }),
       });
-      answer.value = `HTTP ${response.status}\n\n`;
+      responseText.value = `HTTP ${response.status}\n\n`;
       const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-      for (let part = await reader?.read(); part?.value; part = await reader?.read())
-        answer.value += part.value;
-      answer.value = indented(answer.value);
+      for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read())
+        responseText.value += chunk.value;
+      responseText.value = prettyPrintResponse(responseText.value);
     } catch (error) {
       if (!controller.signal.aborted)
-        answer.value = `The service didn't respond: ${(error as Error).message}`;
+        responseText.value = `The service didn't respond: ${(error as Error).message}`;
     } finally {
-      running.value = undefined;
+      activeRequest.value = undefined;
     }
   }
 
   return (
     <form class="try" onSubmit={send}>
-      {parameters.map(({ name, in: place, required, schema, description }) => (
+      {parameters.map(({ name, in: location, required, schema, description }) => (
         <div key={name}>
           <label>
             <span>
-              {name} <span class="muted">{`${place}, ${describeType(schema)}`}</span>
+              {name} <span class="muted">{`${location}, ${describeType(schema)}`}</span>
               {required && <span data-tone="warn"> required</span>}
             </span>
             <input
-              name={`${place}:${name}`}
+              name={`${location}:${name}`}
               required={required}
               defaultValue={required ? String(createExample(api, schema) ?? "") : ""}
             />
@@ -177,17 +194,17 @@ export function Try({ api, method, path, operation }: EntryProps) {
           />
         </label>
       )}
-      {running.value ? (
-        <button type="button" onClick={() => running.value?.abort()}>
+      {activeRequest.value ? (
+        <button type="button" onClick={() => activeRequest.value?.abort()}>
           Stop
         </button>
       ) : (
         <button type="submit">Send</button>
       )}
-      {answer.value && (
+      {responseText.value && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
         <pre tabIndex={0} aria-live="polite">
-          {answer.value}
+          {responseText.value}
         </pre>
       )}
     </form>
@@ -195,21 +212,21 @@ export function Try({ api, method, path, operation }: EntryProps) {
 }
 
 /** Resolves the URL relative to the page, which a proxy may mount under a subpath. */
-function addressed(path: string, parameters: readonly Parameter[], given: FormData): [URL, Headers] {
-  let filled = `.${path}`;
+function buildUrlAndHeaders(path: string, parameters: readonly Parameter[], form: FormData): [URL, Headers] {
+  let filledPath = `.${path}`;
   const query = new URLSearchParams();
-  const headers = new Headers(key.value === "" ? {} : { authorization: `Bearer ${key.value}` });
-  for (const { name, in: place } of parameters) {
-    const value = String(given.get(`${place}:${name}`));
-    if (place === "path") filled = filled.replace(`{${name}}`, encodeURIComponent(value));
-    else if (value !== "") (place === "query" ? query : headers).set(name, value);
+  const headers = new Headers(apiKey.value === "" ? {} : { authorization: `Bearer ${apiKey.value}` });
+  for (const { name, in: location } of parameters) {
+    const value = String(form.get(`${location}:${name}`));
+    if (location === "path") filledPath = filledPath.replace(`{${name}}`, encodeURIComponent(value));
+    else if (value !== "") (location === "query" ? query : headers).set(name, value);
   }
-  const url = new URL(filled, document.baseURI);
+  const url = new URL(filledPath, document.baseURI);
   url.search = query.toString();
   return [url, headers];
 }
 
-function indented(text: string): string {
+function prettyPrintResponse(text: string): string {
   const [status = "", body = ""] = text.split("\n\n", 2);
   try {
     return `${status}\n\n${JSON.stringify(JSON.parse(body), null, 2)}`;

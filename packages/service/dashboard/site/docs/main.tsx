@@ -3,13 +3,21 @@ import "../styles/tokens.css";
 import "../styles/base.css";
 import "../styles/layout.css";
 import "../styles/docs.css";
-import { type Api, describeType, type EntryProps, key, outline, Prose, Try } from "./api.tsx";
+import {
+  apiKey,
+  describeType,
+  formatSchema,
+  type OpenApiDocument,
+  type OperationProps,
+  Prose,
+  TryItForm,
+} from "./api.tsx";
 
-function Reference({ api }: { api: Api }) {
-  const all = Object.entries(api.paths).flatMap(([path, methods]) =>
+function ApiReference({ api }: { api: OpenApiDocument }) {
+  const operations = Object.entries(api.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method, operation })),
   );
-  const groups = [...new Set(all.map(({ operation }) => operation.tags?.[0] ?? "Other"))];
+  const groups = [...new Set(operations.map(({ operation }) => operation.tags?.[0] ?? "Other"))];
   return (
     <>
       <Prose text={api.info.description} />
@@ -18,17 +26,17 @@ function Reference({ api }: { api: Api }) {
         <input
           type="password"
           autocomplete="off"
-          value={key.value}
-          onInput={(event) => (key.value = event.currentTarget.value)}
+          value={apiKey.value}
+          onInput={(event) => (apiKey.value = event.currentTarget.value)}
         />
       </label>
       {groups.map((group) => (
         <section key={group}>
           <h2>{group}</h2>
-          {all
+          {operations
             .filter(({ operation }) => (operation.tags?.[0] ?? "Other") === group)
-            .map((one) => (
-              <Entry key={one.operation.operationId} api={api} {...one} />
+            .map((entry) => (
+              <OperationEntry key={entry.operation.operationId} api={api} {...entry} />
             ))}
         </section>
       ))}
@@ -36,10 +44,10 @@ function Reference({ api }: { api: Api }) {
   );
 }
 
-function Entry(props: EntryProps) {
+function OperationEntry(props: OperationProps) {
   const { api, path, method, operation } = props;
   const { operationId, summary, description, requestBody, responses, security = [] } = operation;
-  const scopes = [...new Set(security.flatMap((one) => Object.values(one).flat()))];
+  const scopes = [...new Set(security.flatMap((requirement) => Object.values(requirement).flat()))];
   const [body] = Object.values(requestBody?.content ?? {});
   return (
     <details class="card operation" id={operationId} open={location.hash === `#${operationId}`}>
@@ -52,19 +60,19 @@ function Entry(props: EntryProps) {
       {body && (
         <>
           <h3>Body</h3>
-          <pre>{outline(api, body.schema)}</pre>
+          <pre>{formatSchema(api, body.schema)}</pre>
         </>
       )}
       <h3>Try it</h3>
-      <Try {...props} />
+      <TryItForm {...props} />
       <h3>Responses</h3>
-      {Object.entries(responses).map(([status, { description: meaning, content }]) => (
+      {Object.entries(responses).map(([status, { description: statusDescription, content }]) => (
         <details key={status}>
           <summary>
-            <strong>{status}</strong> {meaning}
+            <strong>{status}</strong> {statusDescription}
           </summary>
           {Object.entries(content ?? {}).map(([type, { schema }]) => (
-            <pre key={type}>{`${type}: ${describeType(schema)}\n\n${outline(api, schema)}`}</pre>
+            <pre key={type}>{`${type}: ${describeType(schema)}\n\n${formatSchema(api, schema)}`}</pre>
           ))}
         </details>
       ))}
@@ -72,10 +80,10 @@ function Entry(props: EntryProps) {
   );
 }
 
-const reference = document.getElementById("reference") as HTMLElement;
-const answer = await fetch(new URL("./openapi.json", document.baseURI)).catch(() => undefined);
-if (answer?.ok) {
-  render(<Reference api={(await answer.json()) as Api} />, reference);
+const container = document.getElementById("reference") as HTMLElement;
+const response = await fetch(new URL("./openapi.json", document.baseURI)).catch(() => undefined);
+if (response?.ok) {
+  render(<ApiReference api={(await response.json()) as OpenApiDocument} />, container);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
 } else
-  reference.textContent = "The service did not return its OpenAPI document. Reload the page to try again.";
+  container.textContent = "The service did not return its OpenAPI document. Reload the page to try again.";

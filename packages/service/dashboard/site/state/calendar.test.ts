@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { buildCalendar, fittingUnit } from "./calendar.ts";
+import { buildCalendar, chooseUnit } from "./calendar.ts";
 import type { Run } from "./runs.ts";
 
 const NOW = new Date(2026, 10, 21, 14, 5).getTime(); // a Saturday
@@ -15,7 +15,7 @@ test("the hourly calendar has one row per day, and counts runs that are too old 
     run(at(15, 0), "running"),
     run(at(14, 23, 59), "succeeded"),
   ];
-  const { slots, older, rowLabels } = buildCalendar(runs, "hours", NOW);
+  const { slots, olderRunCount: older, rowLabels } = buildCalendar(runs, "hours", NOW);
   expect(slots).toMatchObject([
     { row: 0, column: 0, from: at(15, 0), state: "running" },
     { row: 6, column: 13, from: at(21, 13), state: "failed", runs: [{}, {}] },
@@ -60,5 +60,5 @@ test.each([
   [10_080 * MINUTE, "days"],
 ])("the calendar for a job that runs every %d ms uses %s as its unit", (every, unit) => {
   const runs = Array.from({ length: 100 }, (_, index) => run(NOW - index * every, "succeeded"));
-  expect(fittingUnit(runs, NOW)).toBe(unit);
+  expect(chooseUnit(runs, NOW)).toBe(unit);
 });

@@ -1,4 +1,4 @@
-import { dueAt, findState, type Run, type RunState } from "./runs.ts";
+import { dueAt, findWorstState, type Run, type RunState } from "./runs.ts";
 
 /** Groups runs by minute, hour or day, in the browser's time zone. */
 
@@ -18,7 +18,7 @@ export interface Calendar {
   readonly rowLabels: readonly string[];
   readonly columnLabels: readonly string[];
   readonly slots: readonly Slot[];
-  readonly older: number;
+  readonly olderRunCount: number;
 }
 
 const MINUTE = 60_000;
@@ -27,11 +27,11 @@ const DAY = 86_400_000;
 
 const createFormat = (options: Intl.DateTimeFormatOptions) =>
   new Intl.DateTimeFormat("en-GB", options).format;
-const date = createFormat({ weekday: "short", day: "numeric", month: "short" });
-const month = createFormat({ month: "short" });
-const clock = createFormat({ hour: "2-digit", minute: "2-digit" });
+const formatDate = createFormat({ weekday: "short", day: "numeric", month: "short" });
+const formatMonth = createFormat({ month: "short" });
+const formatTime = createFormat({ hour: "2-digit", minute: "2-digit" });
 
-interface Shape {
+interface GridLayout {
   readonly rows: number;
   readonly columns: number;
   /**
@@ -45,12 +45,12 @@ interface Shape {
   columnLabel(column: number, last: number): string;
 }
 
-const SHAPES: Readonly<Record<Unit, Shape>> = {
+const LAYOUTS: Readonly<Record<Unit, GridLayout>> = {
   minutes: {
     rows: 8,
     columns: 30,
     from: (end, row, column) => (Math.floor(end / HALF_HOUR) - 7 + row) * HALF_HOUR + column * MINUTE,
-    rowLabel: clock,
+    rowLabel: formatTime,
     columnLabel: (column) => (column % 10 === 0 ? `+${column} min` : ""),
   },
   hours: {
@@ -69,43 +69,45 @@ const SHAPES: Readonly<Record<Unit, Shape>> = {
     },
     rowLabel: createFormat({ weekday: "short" }),
     // Label the week in which a month starts.
-    columnLabel: (_, sunday) => (new Date(sunday).getDate() <= 7 ? month(sunday) : ""),
+    columnLabel: (_, sunday) => (new Date(sunday).getDate() <= 7 ? formatMonth(sunday) : ""),
   },
 };
 
 export function buildCalendar(runs: readonly Run[], unit: Unit, now: number): Calendar {
-  const { rows, columns, from, rowLabel, columnLabel } = SHAPES[unit];
+  const { rows, columns, from, rowLabel, columnLabel } = LAYOUTS[unit];
   // An occurrence can run slightly before its scheduled time.
   const end = Math.max(now, ...runs.map(dueAt));
   const slots = Array.from({ length: rows * columns }, (_, index) => {
     const [row, column] = [Math.floor(index / columns), index % columns];
     return { row, column, from: from(end, row, column) };
   }).sort((a, b) => a.from - b.from);
-  const found = Map.groupBy(runs, (run) => slots.findLast((slot) => slot.from <= dueAt(run)));
+  const runsBySlot = Map.groupBy(runs, (run) => slots.findLast((slot) => slot.from <= dueAt(run)));
   return {
     columns,
-    columnLabels: Array.from({ length: columns }, (_, at) => columnLabel(at, from(end, rows - 1, at))),
-    rowLabels: Array.from({ length: rows }, (_, at) => rowLabel(from(end, at, 0))),
+    columnLabels: Array.from({ length: columns }, (_, column) =>
+      columnLabel(column, from(end, rows - 1, column)),
+    ),
+    rowLabels: Array.from({ length: rows }, (_, row) => rowLabel(from(end, row, 0))),
     slots: slots.flatMap((slot) => {
-      const runs = found.get(slot);
-      return runs === undefined ? [] : [{ ...slot, state: findState(runs), runs }];
+      const runs = runsBySlot.get(slot);
+      return runs === undefined ? [] : [{ ...slot, state: findWorstState(runs), runs }];
     }),
-    older: found.get(undefined)?.length ?? 0,
+    olderRunCount: runsBySlot.get(undefined)?.length ?? 0,
   };
 }
 
 /** Returns the smallest unit that can show most of the runs. */
-export function fittingUnit(runs: readonly Run[], now: number): Unit {
-  const fits = (unit: Unit) => buildCalendar(runs, unit, now).older * 4 < runs.length;
+export function chooseUnit(runs: readonly Run[], now: number): Unit {
+  const fits = (unit: Unit) => buildCalendar(runs, unit, now).olderRunCount * 4 < runs.length;
   return fits("minutes") ? "minutes" : fits("hours") ? "hours" : "days";
 }
 
 export function slotName(unit: Unit, from: number): string {
-  return unit === "days" ? date(from) : `${date(from)} ${clock(from)}`;
+  return unit === "days" ? formatDate(from) : `${formatDate(from)} ${formatTime(from)}`;
 }
 
 /** How far the right and down arrow keys move. */
-export const STEPS: Readonly<Record<Unit, { readonly right: number; readonly down: number }>> = {
+export const ARROW_KEY_STEPS_MS: Readonly<Record<Unit, { readonly right: number; readonly down: number }>> = {
   minutes: { right: MINUTE, down: HALF_HOUR },
   hours: { right: 60 * MINUTE, down: DAY },
   days: { right: 7 * DAY, down: DAY },

@@ -1,15 +1,15 @@
 import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
 import { type Api, buildPath } from "../api/client.ts";
-import { isInTrouble, type Run } from "./runs.ts";
+import { hasProblem, type Run } from "./runs.ts";
 
 /**
  * Maximum requests per page of jobs. The service can return empty pages before the last one, so filling a page may take
  * several requests, and each one is billed.
  */
 const MAX_REQUESTS = 5;
-const ENOUGH = 20;
-const LATEST_RUNS = 12;
-const ALL_RUNS = 200;
+const MIN_JOBS_PER_PAGE = 20;
+const RUNS_PER_ROW = 12;
+const MAX_HISTORY_RUNS = 200;
 
 /** `runs` includes missed runs. */
 type WithRuns<T> = Omit<T, "runs" | "missed"> & { readonly runs: readonly Run[] };
@@ -25,28 +25,28 @@ export interface JobList {
 export async function loadJobs(
   api: Api,
   prefix: string,
-  from: string | undefined,
+  startCursor: string | undefined,
   signal: AbortSignal,
 ): Promise<JobList> {
   const rows = new Map<string, JobRow>();
-  let cursor = from;
+  let cursor = startCursor;
   for (let request = 0; request < MAX_REQUESTS; request++) {
-    const answer = await api.get<JobPageBody>("/v1/jobs", { prefix, cursor, limit: LATEST_RUNS }, signal);
-    for (const row of answer.jobs) rows.set(row.job, row);
-    cursor = answer.cursor;
-    if (cursor === undefined || rows.size >= ENOUGH) break;
+    const response = await api.get<JobPageBody>("/v1/jobs", { prefix, cursor, limit: RUNS_PER_ROW }, signal);
+    for (const row of response.jobs) rows.set(row.job, row);
+    cursor = response.cursor;
+    if (cursor === undefined || rows.size >= MIN_JOBS_PER_PAGE) break;
   }
   const sorted = [...rows.values()].sort(
-    (a, b) => Number(isInTrouble(b)) - Number(isInTrouble(a)) || (a.job < b.job ? -1 : 1),
+    (a, b) => Number(hasProblem(b)) - Number(hasProblem(a)) || (a.job < b.job ? -1 : 1),
   );
   return { rows: sorted, cursor };
 }
 
 export async function loadJob(api: Api, job: string, signal: AbortSignal): Promise<JobDetails> {
-  const answer = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: ALL_RUNS }, signal);
+  const response = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: MAX_HISTORY_RUNS }, signal);
   // Older service versions don't send `missed`.
-  const { missed = [], ...details } = answer;
-  const runs = [...answer.runs, ...missed.map((at) => missedRun(job, at))];
+  const { missed = [], ...details } = response;
+  const runs = [...response.runs, ...missed.map((at) => missedRun(job, at))];
   return { ...details, runs: runs.sort((a, b) => b.startedAt - a.startedAt) };
 }
 

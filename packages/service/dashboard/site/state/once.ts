@@ -1,11 +1,11 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import { type ExplainedKey, explainKey, hasCode } from "@holdfast/sdk/internal";
-import { mayName } from "../../../protocol/allowed-names.ts";
+import { canAccessName } from "../../../protocol/allowed-names.ts";
 import { ApiError } from "../api/client.ts";
 import type { Session } from "./session.ts";
 
-export function mayReadKey({ me }: Session, key: string): boolean {
-  return mayName(me, taskLock({ once: key }));
+export function canReadKey({ me }: Session, key: string): boolean {
+  return canAccessName(me, taskLock({ once: key }));
 }
 
 /** Returns `undefined` if the `once` key is free. */
@@ -15,7 +15,7 @@ export async function loadKey(
   options?: { withResult: boolean },
 ): Promise<ExplainedKey | undefined> {
   try {
-    return await explainKey({ look: (ask) => api.send("POST", "/v1/tasks/look", ask) }, key, options);
+    return await explainKey({ look: (request) => api.send("POST", "/v1/tasks/look", request) }, key, options);
   } catch (error) {
     // `refused` means that a newer version of Holdfast wrote the record.
     throw hasCode(error, "refused") ? new ApiError(409, error.code, error.message) : error;

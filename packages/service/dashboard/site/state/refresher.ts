@@ -1,104 +1,116 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { ApiError, type Query } from "../api/client.ts";
-import { attention, unusedMsAt } from "./idle.ts";
-import { slowDown } from "./poll-interval.ts";
+import { activityEvents, idleMsAt } from "./idle.ts";
+import { getPollDelay } from "./poll-interval.ts";
 import type { Session } from "./session.ts";
 
-export interface Pace {
+export interface PollOptions {
   /** Maximum time between requests while the page is in use. */
   readonly everyMs: number;
   /** Minimum time between requests. */
-  readonly gapMs: number;
+  readonly minIntervalMs: number;
 }
 
 /** Polls at a limited rate and pauses while the page is hidden, because the operator pays for each request. */
 export class Refresher<T> {
   readonly data: Signal<T | null> = signal(null);
   readonly error: Signal<ApiError | null> = signal(null);
-  readonly #ended = new AbortController();
-  readonly #pokes = new EventTarget();
-  #poked = false;
+  readonly #stopController = new AbortController();
+  readonly #refreshEvents = new EventTarget();
+  #isRefreshRequested = false;
 
-  constructor(load: (signal: AbortSignal) => Promise<T>, pace: Pace) {
-    void this.#run(load, pace);
+  constructor(load: (signal: AbortSignal) => Promise<T>, pollOptions: PollOptions) {
+    void this.#run(load, pollOptions);
   }
 
   /** Reloads as soon as the rate limit allows. */
   poke(): void {
-    this.#poked = true;
-    this.#pokes.dispatchEvent(new Event("poke"));
+    this.#isRefreshRequested = true;
+    this.#refreshEvents.dispatchEvent(new Event("poke"));
   }
 
   stop(): void {
-    this.#ended.abort();
+    this.#stopController.abort();
   }
 
-  async #run(load: (signal: AbortSignal) => Promise<T>, { everyMs, gapMs }: Pace): Promise<void> {
-    const { signal: ended } = this.#ended;
+  async #run(
+    load: (signal: AbortSignal) => Promise<T>,
+    { everyMs, minIntervalMs }: PollOptions,
+  ): Promise<void> {
+    const { signal: stopSignal } = this.#stopController;
     for (let failures = 0; ; ) {
       const startedAt = Date.now();
-      this.#poked = false;
-      let pauseMs = everyMs;
+      this.#isRefreshRequested = false;
+      let delayMs = everyMs;
       try {
-        const data = await load(ended);
-        if (ended.aborted) return;
+        const data = await load(stopSignal);
+        if (stopSignal.aborted) return;
         this.data.value = data;
         this.error.value = null;
         failures = 0;
       } catch (error) {
-        if (ended.aborted) return;
+        if (stopSignal.aborted) return;
         if (!(error instanceof ApiError)) throw error;
         this.error.value = error;
         failures += 1;
-        pauseMs = error.retryAfterMs ?? Math.min(30_000, 1000 * 2 ** failures);
+        delayMs = error.retryAfterMs ?? Math.min(30_000, 1000 * 2 ** failures);
       }
       const endedAt = Date.now();
       for (;;) {
-        const dueAt = endedAt + slowDown(pauseMs, unusedMsAt(startedAt));
-        const leftMs = (this.#poked ? Math.min(dueAt, startedAt + gapMs) : dueAt) - Date.now();
-        if (leftMs <= 0 && !document.hidden) break;
-        const ms = leftMs <= 0 ? Number.POSITIVE_INFINITY : leftMs;
-        await until(ended, ms, [document, "visibilitychange"], [this.#pokes, "poke"], [attention, "used"]);
-        if (ended.aborted) return;
+        const dueAt = endedAt + getPollDelay(delayMs, idleMsAt(startedAt));
+        const remainingMs =
+          (this.#isRefreshRequested ? Math.min(dueAt, startedAt + minIntervalMs) : dueAt) - Date.now();
+        if (remainingMs <= 0 && !document.hidden) break;
+        const ms = remainingMs <= 0 ? Number.POSITIVE_INFINITY : remainingMs;
+        await waitForTimeoutOrEvent(
+          stopSignal,
+          ms,
+          [document, "visibilitychange"],
+          [this.#refreshEvents, "poke"],
+          [activityEvents, "used"],
+        );
+        if (stopSignal.aborted) return;
       }
     }
   }
 }
 
-export function until(
-  ended: AbortSignal,
+export function waitForTimeoutOrEvent(
+  stopSignal: AbortSignal,
   ms: number,
   ...events: readonly (readonly [EventTarget, string])[]
 ): Promise<void> {
   return new Promise((resolve) => {
-    const over = new AbortController();
+    const cleanup = new AbortController();
     const end = () => {
       clearTimeout(timer);
-      over.abort();
+      cleanup.abort();
       resolve();
     };
     const timer = Number.isFinite(ms) ? setTimeout(end, ms) : undefined;
-    for (const [target, event] of [...events, [ended, "abort"] as const])
-      target.addEventListener(event, end, { signal: over.signal });
+    for (const [target, event] of [...events, [stopSignal, "abort"] as const])
+      target.addEventListener(event, end, { signal: cleanup.signal });
   });
 }
 
-export function useAnswer<T extends object>(
+export function useQuery<T extends object>(
   { api }: Session,
   path: string,
   query: Query,
-  pace: Pace,
+  pollOptions: PollOptions,
 ): Refresher<T> {
-  return useRefresher([api, path, JSON.stringify(query)], pace, (signal) => api.get<T>(path, query, signal));
+  return useRefresher([api, path, JSON.stringify(query)], pollOptions, (signal) =>
+    api.get<T>(path, query, signal),
+  );
 }
 
 export function useRefresher<T>(
-  of: readonly unknown[],
-  pace: Pace,
+  deps: readonly unknown[],
+  pollOptions: PollOptions,
   load: (signal: AbortSignal) => Promise<T>,
 ): Refresher<T> {
-  const refresher = useMemo(() => new Refresher<T>(load, pace), of);
+  const refresher = useMemo(() => new Refresher<T>(load, pollOptions), deps);
   useEffect(() => () => refresher.stop(), [refresher]);
   return refresher;
 }

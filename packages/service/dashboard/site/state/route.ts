@@ -6,29 +6,29 @@ export type Route =
   | { readonly view: "locks" | "once" | "jobs" | "overview" | "keys" | "audit" }
   | { readonly view: "lock" | "job"; readonly name: string };
 
-export const route: Signal<Route> = signal(parse(location.hash));
+export const route: Signal<Route> = signal(parseRoute(location.hash));
 
 /** List options, such as sort order. Stored after `?` in the fragment so links preserve them. */
-export type Choices = Readonly<Record<string, string>>;
+export type ViewParams = Readonly<Record<string, string>>;
 
-export const choices: Signal<Choices> = signal(choicesIn(location.hash));
+export const viewParams: Signal<ViewParams> = signal(parseViewParams(location.hash));
 
 addEventListener("hashchange", () => {
-  const next = parse(location.hash);
+  const next = parseRoute(location.hash);
   // Changing options must not reload the view.
   if (JSON.stringify(next) !== JSON.stringify(route.value)) route.value = next;
-  choices.value = choicesIn(location.hash);
+  viewParams.value = parseViewParams(location.hash);
 });
 
 /** Updates options without adding a browser history entry. */
-export function choose(changes: Choices): void {
+export function setViewParams(changes: ViewParams): void {
   const [path = ""] = location.hash.split("?");
   const next = new URLSearchParams(
-    Object.entries({ ...choices.value, ...changes }).filter(([, value]) => value !== ""),
+    Object.entries({ ...viewParams.value, ...changes }).filter(([, value]) => value !== ""),
   );
   const query = next.toString();
   history.replaceState(history.state, "", `${path || "#/"}${query === "" ? "" : `?${query}`}`);
-  choices.value = Object.fromEntries(next);
+  viewParams.value = Object.fromEntries(next);
 }
 
 /** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */
@@ -36,11 +36,11 @@ export function linkTo(kind: "locks" | "jobs", name: string): { href: string } |
   return name.isWellFormed() ? { href: `#/${kind}/${encodeURIComponent(name)}` } : {};
 }
 
-function choicesIn(hash: string): Choices {
+function parseViewParams(hash: string): ViewParams {
   return Object.fromEntries(new URLSearchParams(hash.split("?")[1] ?? ""));
 }
 
-function parse(hash: string): Route {
+function parseRoute(hash: string): Route {
   const path = (hash.split("?")[0] ?? "").replace(/^#\/?/, "");
   if (path === "once" || path === "jobs" || path === "overview" || path === "keys" || path === "audit")
     return { view: path };

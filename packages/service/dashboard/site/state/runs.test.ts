@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import {
   describeProblem,
-  findLatest,
-  findState,
+  findLatestRun,
+  findWorstState,
   listFailures,
   type Run,
   type RunState,
@@ -72,8 +72,8 @@ test("listFailures returns only the latest failure of each occurrence that has n
 test("findState returns the worst state across occurrences, ignoring failures retried successfully", () => {
   const a = { occurrence: "a" };
   const retried = [run("skipped", 30, a), run("succeeded", 20, a), run("failed", 10, a)];
-  expect(findState(retried)).toBe("succeeded");
-  expect(findState([...retried, run("abandoned", 15)])).toBe("abandoned");
-  expect(findState([run("skipped", 15)])).toBe("skipped");
-  expect(findLatest(retried)?.state).toBe("succeeded");
+  expect(findWorstState(retried)).toBe("succeeded");
+  expect(findWorstState([...retried, run("abandoned", 15)])).toBe("abandoned");
+  expect(findWorstState([run("skipped", 15)])).toBe("skipped");
+  expect(findLatestRun(retried)?.state).toBe("succeeded");
 });

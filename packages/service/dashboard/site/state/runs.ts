@@ -10,25 +10,32 @@ export function dueAt(run: Run): number {
 }
 
 /** Expects runs sorted newest first. */
-export function findLatest(runs: readonly Run[]): Run | undefined {
+export function findLatestRun(runs: readonly Run[]): Run | undefined {
   return runs.find(({ state }) => state !== "skipped" && state !== "missed") ?? runs[0];
 }
 
-const WORST_FIRST: readonly RunState[] = ["failed", "abandoned", "missed", "running", "skipped", "succeeded"];
+const STATES_BY_SEVERITY: readonly RunState[] = [
+  "failed",
+  "abandoned",
+  "missed",
+  "running",
+  "skipped",
+  "succeeded",
+];
 
 /** Returns the worst outcome. An occurrence that eventually succeeded is a success, however many attempts it took. */
-export function findState(runs: readonly Run[]): RunState {
+export function findWorstState(runs: readonly Run[]): RunState {
   const outcomes = new Map<string, RunState>();
   for (const { occurrence, state } of runs.toSorted((a, b) => a.startedAt - b.startedAt)) {
-    const before = outcomes.get(occurrence);
-    if (before === "succeeded" || (state === "skipped" && before !== undefined)) continue;
+    const previous = outcomes.get(occurrence);
+    if (previous === "succeeded" || (state === "skipped" && previous !== undefined)) continue;
     outcomes.set(occurrence, state);
   }
   const seen = new Set(outcomes.values());
-  return WORST_FIRST.find((state) => seen.has(state)) ?? "skipped";
+  return STATES_BY_SEVERITY.find((state) => seen.has(state)) ?? "skipped";
 }
 
-export function tookMs({ state, startedAt, endedAt }: Run): number | undefined {
+export function runDurationMs({ state, startedAt, endedAt }: Run): number | undefined {
   return state === "skipped" || endedAt === null ? undefined : endedAt - startedAt;
 }
 
@@ -49,17 +56,17 @@ function hasFailed(state: RunState | null): boolean {
 export function stateOfJob({
   overdue,
   runs = [],
-  state = findLatest(runs)?.state ?? null,
+  state = findLatestRun(runs)?.state ?? null,
 }: Job): RunState | null {
   return overdue && !hasFailed(state) ? "missed" : state;
 }
 
-export function isInTrouble(job: Job): boolean {
+export function hasProblem(job: Job): boolean {
   return job.overdue || hasFailed(stateOfJob(job)) || Boolean(job.error);
 }
 
 /** Returns an error's first meaningful line. Prisma errors, for example, have a blank line after the name. */
-export function headline(error: string): string {
+export function summarizeError(error: string): string {
   const [first = "", second] = error
     .split("\n")
     .map((line) => line.trim())
@@ -68,15 +75,15 @@ export function headline(error: string): string {
 }
 
 /** Describes the job's problem. If it has both an error and missed runs, shows the error, which may be the cause. */
-export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
-  if (!isInTrouble(job)) return undefined;
-  const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
-  if (error) return headline(error);
+export function describeProblem(job: Job, formatElapsed: (at: number) => string): string | undefined {
+  if (!hasProblem(job)) return undefined;
+  const { lastSucceededAt, runs = [], error = findLatestRun(runs)?.error } = job;
+  if (error) return summarizeError(error);
   const state = stateOfJob(job);
   if (state !== "missed") return state === "failed" ? "a run failed (no message)" : "a run was interrupted";
   return lastSucceededAt === null
     ? "has never succeeded"
-    : `hasn't run for ${ago(lastSucceededAt)}; check the scheduler`;
+    : `hasn't run for ${formatElapsed(lastSucceededAt)}; check the scheduler`;
 }
 
 /** Expects runs sorted newest first. */

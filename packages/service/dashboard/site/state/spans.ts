@@ -1,6 +1,6 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 
-const ENDINGS = ["released", "expired", "lost", "broken", "timed-out", "withdrawn"] as const;
+const END_EVENT_TYPES = ["released", "expired", "lost", "broken", "timed-out", "withdrawn"] as const;
 
 /** One acquisition attempt: its wait, hold, and outcome so far. */
 export interface Span {
@@ -11,55 +11,55 @@ export interface Span {
   waitedFrom?: number;
   heldFrom?: number;
   /** When the hold became exclusive. */
-  aloneFrom?: number;
+  exclusiveFrom?: number;
   /** Undefined while the attempt is active. */
   endedAt?: number;
-  ending?: (typeof ENDINGS)[number];
+  ending?: (typeof END_EVENT_TYPES)[number];
   fence?: number;
   reason?: string;
 }
 
-type Happened = Omit<LockEventBody, "id" | "name">;
+type SpanEvent = Omit<LockEventBody, "id" | "name">;
 
 /**
  * Builds spans from the events, which only cover requests through the service. The inspection adds current holders and
  * waiters that bypassed the service.
  */
 export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
-  const present = presentIn(inspection);
+  const currentEvents = eventsFromInspection(inspection);
   const spans = new Map<string, Span>();
-  const past: Span[] = [];
-  for (const event of [...events, ...present]) {
+  const pastSpans: Span[] = [];
+  for (const event of [...events, ...currentEvents]) {
     if (event.type === "broken" && event.holder === undefined) {
-      for (const span of spans.values()) if (span.heldFrom !== undefined) end(span, event);
+      for (const span of spans.values()) if (span.heldFrom !== undefined) endSpan(span, event);
       continue;
     }
     if (event.holder === undefined) continue;
     let span = spans.get(event.holder);
     if (span?.endedAt !== undefined && (event.type === "queued" || event.type === "acquired")) {
-      past.push(span);
+      pastSpans.push(span);
       span = undefined;
     }
     if (span === undefined) {
       span = { hash: event.holder, mode: event.mode ?? "exclusive", actor: event.actor };
       spans.set(event.holder, span);
     }
-    note(span, event);
+    applyEvent(span, event);
   }
-  const all = [...past, ...spans.values()];
+  const all = [...pastSpans, ...spans.values()];
   if (inspection !== null)
     for (const span of all) {
-      const isPresent = present.some(({ holder }) => holder === span.hash);
+      const isPresent = currentEvents.some(({ holder }) => holder === span.hash);
       if (span.endedAt !== undefined || isPresent || findStart(span) >= inspection.asOf) continue;
       span.endedAt = inspection.asOf;
       if (span.heldFrom !== undefined) span.ending = "expired";
     }
   const isSemaphore = inspection?.kind === "semaphore" || events.some(({ kind }) => kind === "semaphore");
-  if (!isSemaphore) endWithNext(all);
+  if (!isSemaphore) trimOverlappingHolds(all);
   return all.sort((a, b) => findStart(a) - findStart(b));
 }
 
-function presentIn(inspection: InspectionBody | null): Happened[] {
+function eventsFromInspection(inspection: InspectionBody | null): SpanEvent[] {
   const { holders = [], waiters = [] } = inspection ?? {};
   return [
     ...holders.map(({ hash, since, ...holder }) => ({
@@ -69,27 +69,27 @@ function presentIn(inspection: InspectionBody | null): Happened[] {
       holder: hash,
     })),
     ...waiters.map(({ hash, since, mode }) => ({ mode, type: "queued", at: since, holder: hash })),
-  ].map((present) => ({ ...present, actor: "" }) as Happened);
+  ].map((event) => ({ ...event, actor: "" }) as SpanEvent);
 }
 
 /**
  * Ends each hold no later than the start of the next conflicting hold. They could otherwise appear to overlap, because
  * releases are recorded late and crashes aren't reported.
  */
-function endWithNext(spans: readonly Span[]): void {
+function trimOverlappingHolds(spans: readonly Span[]): void {
   const held = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
   held.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));
-  let nextHold = Number.POSITIVE_INFINITY;
-  let nextAlone = Number.POSITIVE_INFINITY;
+  let nextHoldAt = Number.POSITIVE_INFINITY;
+  let nextExclusiveAt = Number.POSITIVE_INFINITY;
   for (const span of held) {
-    const { heldFrom = 0, aloneFrom = Number.POSITIVE_INFINITY } = span;
-    const next = span.mode === "shared" ? nextAlone : nextHold;
+    const { heldFrom = 0, exclusiveFrom = Number.POSITIVE_INFINITY } = span;
+    const next = span.mode === "shared" ? nextExclusiveAt : nextHoldAt;
     if (next < (span.endedAt ?? Number.POSITIVE_INFINITY)) {
       span.endedAt = Math.max(heldFrom, next);
       span.ending ??= "expired";
     }
-    nextHold = Math.min(nextHold, heldFrom);
-    nextAlone = Math.min(nextAlone, aloneFrom);
+    nextHoldAt = Math.min(nextHoldAt, heldFrom);
+    nextExclusiveAt = Math.min(nextExclusiveAt, exclusiveFrom);
   }
 }
 
@@ -97,7 +97,7 @@ export function findStart(span: Span): number {
   return span.waitedFrom ?? span.heldFrom ?? span.endedAt ?? 0;
 }
 
-function note(span: Span, event: Happened): void {
+function applyEvent(span: Span, event: SpanEvent): void {
   if (event.fence !== undefined) span.fence = event.fence;
   switch (event.type) {
     case "queued":
@@ -107,22 +107,22 @@ function note(span: Span, event: Happened): void {
     case "converted":
       span.heldFrom ??= event.at;
       if (event.mode !== undefined) span.mode = event.mode;
-      if (span.mode === "exclusive") span.aloneFrom ??= event.at;
+      if (span.mode === "exclusive") span.exclusiveFrom ??= event.at;
       if (event.waitedMs !== undefined && event.waitedMs > 0) span.waitedFrom ??= event.at - event.waitedMs;
       break;
     default:
-      end(span, event);
+      endSpan(span, event);
   }
 }
 
 /** Unknown event types from newer versions don't end a span. */
-function isEnding(type: string): type is NonNullable<Span["ending"]> {
-  return (ENDINGS as readonly string[]).includes(type);
+function isEndEventType(type: string): type is NonNullable<Span["ending"]> {
+  return (END_EVENT_TYPES as readonly string[]).includes(type);
 }
 
-function end(span: Span, event: Happened): void {
+function endSpan(span: Span, event: SpanEvent): void {
   const { type } = event;
-  if (span.endedAt !== undefined || !isEnding(type)) return;
+  if (span.endedAt !== undefined || !isEndEventType(type)) return;
   span.endedAt = event.at;
   span.ending = type;
   if (event.reason !== undefined) span.reason = event.reason;
@@ -133,14 +133,14 @@ function end(span: Span, event: Happened): void {
 
 export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   const lanes: Span[][] = [];
-  const freeFrom: number[] = [];
+  const laneFreeAt: number[] = [];
   for (const span of spans) {
-    const found = freeFrom.findIndex((free) => free <= findStart(span));
-    const lane = found === -1 ? lanes.length : found;
-    const spansThere = lanes[lane] ?? [];
-    spansThere.push(span);
-    lanes[lane] = spansThere;
-    freeFrom[lane] = span.endedAt ?? now + 1;
+    const freeLane = laneFreeAt.findIndex((freeAt) => freeAt <= findStart(span));
+    const lane = freeLane === -1 ? lanes.length : freeLane;
+    const laneSpans = lanes[lane] ?? [];
+    laneSpans.push(span);
+    lanes[lane] = laneSpans;
+    laneFreeAt[lane] = span.endedAt ?? now + 1;
   }
   return lanes;
 }
@@ -148,14 +148,15 @@ export function buildLanes(spans: readonly Span[], now: number): Span[][] {
 /** One event, or consecutive waiter events, newest first. */
 export type EventRow = readonly [LockEventBody, ...LockEventBody[]];
 
-const WAITS = new Set<LockEventBody["type"]>(["queued", "timed-out", "withdrawn"]);
+const WAITER_EVENT_TYPES = new Set<LockEventBody["type"]>(["queued", "timed-out", "withdrawn"]);
 
 /** Collapses consecutive waiter events into one row, so a long queue doesn't hide who held the lock. */
 export function eventRows(events: readonly LockEventBody[]): EventRow[] {
   const rows: [LockEventBody, ...LockEventBody[]][] = [];
   for (const event of events.toReversed()) {
     const last = rows.at(-1);
-    if (last !== undefined && WAITS.has(event.type) && WAITS.has(last[0].type)) last.push(event);
+    if (last !== undefined && WAITER_EVENT_TYPES.has(event.type) && WAITER_EVENT_TYPES.has(last[0].type))
+      last.push(event);
     else rows.push([event]);
   }
   return rows;
@@ -165,5 +166,5 @@ export function eventRows(events: readonly LockEventBody[]): EventRow[] {
 export function describeCounts(row: EventRow): string {
   const counts = new Map<string, number>();
   for (const { type } of row) counts.set(type, (counts.get(type) ?? 0) + 1);
-  return [...counts].map(([type, many]) => `${many} ${type}`).join(", ");
+  return [...counts].map(([type, count]) => `${count} ${type}`).join(", ");
 }

@@ -1,24 +1,24 @@
 import type { AuditEntry } from "../../../protocol/index.ts";
-import { Text } from "../components/text.tsx";
-import { At } from "../components/values.tsx";
-import { Empty, Loaded, Table, Title } from "../components/view.tsx";
-import { useAnswer } from "../state/refresher.ts";
+import { SafeText } from "../components/text.tsx";
+import { AbsoluteTime } from "../components/values.tsx";
+import { EmptyState, QueryResult, Table, Title } from "../components/view.tsx";
+import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 
 export function AuditView({ session }: { session: Session }) {
-  const pace = { everyMs: 30_000, gapMs: 5000 };
-  const audit = useAnswer<{ entries: AuditEntry[] }>(session, "/v1/audit", { limit: 200 }, pace);
+  const pollOptions = { everyMs: 30_000, minIntervalMs: 5000 };
+  const audit = useQuery<{ entries: AuditEntry[] }>(session, "/v1/audit", { limit: 200 }, pollOptions);
   return (
     <>
       <Title>Audit log</Title>
       <p class="muted">The last 200 admin actions and denied requests, newest first.</p>
-      <Loaded from={audit}>
+      <QueryResult from={audit}>
         {({ entries }) =>
           entries.length === 0 ? (
-            <Empty title="No entries yet.">
+            <EmptyState title="No entries yet.">
               Created and revoked API keys, force-released locks, cleared once keys, and denied requests
               appear here.
-            </Empty>
+            </EmptyState>
           ) : (
             <Table
               class="events"
@@ -28,7 +28,7 @@ export function AuditView({ session }: { session: Session }) {
               {entries.toReversed().map((entry) => (
                 <tr key={entry.id}>
                   <td>
-                    <At at={entry.at} />
+                    <AbsoluteTime at={entry.at} />
                   </td>
                   <td>
                     <span class="event" data-tone={entry.action === "refused" ? "bad" : undefined}>
@@ -36,21 +36,21 @@ export function AuditView({ session }: { session: Session }) {
                     </span>
                     {entry.reason !== undefined && (
                       <span class="narrow muted small">
-                        <Text value={entry.reason} />
+                        <SafeText value={entry.reason} />
                       </span>
                     )}
                   </td>
                   <td class="actor">
-                    <Text value={entry.actorLabel ?? entry.actor} />
+                    <SafeText value={entry.actorLabel ?? entry.actor} />
                   </td>
-                  <td class="actor">{entry.target !== undefined && <Text value={entry.target} />}</td>
-                  <td class="wide">{entry.reason !== undefined && <Text value={entry.reason} />}</td>
+                  <td class="actor">{entry.target !== undefined && <SafeText value={entry.target} />}</td>
+                  <td class="wide">{entry.reason !== undefined && <SafeText value={entry.reason} />}</td>
                 </tr>
               ))}
             </Table>
           )
         }
-      </Loaded>
+      </QueryResult>
     </>
   );
 }

@@ -1,31 +1,31 @@
 import { useSignal } from "@preact/signals";
 import { now } from "../api/clock.ts";
 import { Chart } from "../components/chart.tsx";
-import { Choice } from "../components/fields.tsx";
-import { daysAndTimes, duration, plural } from "../components/format.ts";
-import { Latest, Problem, ScheduleText } from "../components/job-table.tsx";
+import { ToggleGroup } from "../components/fields.tsx";
+import { dateTimeFormat, formatDuration, pluralize } from "../components/format.ts";
+import { LatestRun, Problem, ScheduleText } from "../components/job-table.tsx";
 import { RunCalendar } from "../components/run-calendar.tsx";
 import { RunTable } from "../components/run-table.tsx";
-import { Legend, Mark, RUN_MARKS } from "../components/status-icons.tsx";
-import { Text } from "../components/text.tsx";
-import { FromNow } from "../components/values.tsx";
-import { Empty, Fact, Loaded, Title } from "../components/view.tsx";
-import { buildCalendar, fittingUnit, slotName, type Unit } from "../state/calendar.ts";
+import { Legend, RUN_ICONS, StatusIcon } from "../components/status-icons.tsx";
+import { SafeText } from "../components/text.tsx";
+import { RelativeTime } from "../components/values.tsx";
+import { DetailItem, EmptyState, QueryResult, Title } from "../components/view.tsx";
+import { buildCalendar, chooseUnit, slotName, type Unit } from "../state/calendar.ts";
 import { type JobDetails, loadJob } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
-import { type Run, tookMs } from "../state/runs.ts";
+import { type Run, runDurationMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
-const PACE = { everyMs: 10_000, gapMs: 2000 };
-const CHOICES = [
+const POLL_OPTIONS = { everyMs: 10_000, minIntervalMs: 2000 };
+const UNIT_OPTIONS = [
   ["Minutes", "minutes"],
   ["Hours", "hours"],
   ["Days", "days"],
 ] as const;
 
 export function JobView({ session, name }: { session: Session; name: string }) {
-  const history = useRefresher<JobDetails>([session, name], PACE, (signal) =>
+  const history = useRefresher<JobDetails>([session, name], POLL_OPTIONS, (signal) =>
     loadJob(session.api, name, signal),
   );
   return (
@@ -35,16 +35,16 @@ export function JobView({ session, name }: { session: Session; name: string }) {
       </nav>
       <div class="lock-head">
         <Title>
-          <Text value={name} title={false} />
+          <SafeText value={name} title={false} />
         </Title>
       </div>
-      <Loaded from={history}>
+      <QueryResult from={history}>
         {(data) => (
           <>
             {data.runs.length === 0 ? (
-              <Empty title="This job has no history.">
+              <EmptyState title="This job has no history.">
                 It has never run, or its runs are no longer stored.
-              </Empty>
+              </EmptyState>
             ) : (
               <>
                 <Problem job={data} />
@@ -55,7 +55,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
             <p class="muted small">Refreshes every 10 s while this tab is active.</p>
           </>
         )}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -63,59 +63,59 @@ export function JobView({ session, name }: { session: Session; name: string }) {
 function Summary({ history, name }: { history: JobDetails; name: string }) {
   return (
     <dl class="facts">
-      <Fact name="Latest run">
-        <Latest job={history} />
-      </Fact>
-      <Fact name="Last success">
-        <FromNow at={history.lastSucceededAt} none="none" />
-      </Fact>
-      <Fact name="Next run">
-        <FromNow at={history.nextAt} none="unknown" />
-      </Fact>
-      <Fact name="Schedule">
+      <DetailItem name="Latest run">
+        <LatestRun job={history} />
+      </DetailItem>
+      <DetailItem name="Last success">
+        <RelativeTime at={history.lastSucceededAt} none="none" />
+      </DetailItem>
+      <DetailItem name="Next run">
+        <RelativeTime at={history.nextAt} none="unknown" />
+      </DetailItem>
+      <DetailItem name="Schedule">
         <ScheduleText {...history} />
-      </Fact>
-      <Fact name="Lock">
+      </DetailItem>
+      <DetailItem name="Lock">
         <a {...linkTo("locks", `cron:${name}`)}>View lock</a>
-      </Fact>
+      </DetailItem>
     </dl>
   );
 }
 
 function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
-  const chosenUnit = useSignal<Unit | null>(null);
-  const chosen = useSignal<number | null>(null);
-  const unit = chosenUnit.value ?? fittingUnit(runs, now.value);
+  const selectedUnit = useSignal<Unit | null>(null);
+  const selectedSlotStart = useSignal<number | null>(null);
+  const unit = selectedUnit.value ?? chooseUnit(runs, now.value);
   const calendar = buildCalendar(runs, unit, now.value);
-  const slot = calendar.slots.find(({ from }) => from === chosen.value);
-  const choose = (from: number | null) => (chosen.value = from);
+  const slot = calendar.slots.find(({ from }) => from === selectedSlotStart.value);
+  const selectSlot = (from: number | null) => (selectedSlotStart.value = from);
   return (
     <>
       <section class="card" aria-labelledby="calendar">
         <div class="card-head">
           <h2 id="calendar">Calendar</h2>
-          <Choice
+          <ToggleGroup
             label="Group by"
-            options={CHOICES}
+            options={UNIT_OPTIONS}
             value={unit}
-            onChoose={(picked) => {
-              chosenUnit.value = picked;
-              chosen.value = null;
+            onChoose={(newUnit) => {
+              selectedUnit.value = newUnit;
+              selectedSlotStart.value = null;
             }}
           />
         </div>
         {calendar.slots.length === 0 ? (
-          <Empty title="No runs in this period." />
+          <EmptyState title="No runs in this period." />
         ) : (
-          <RunCalendar calendar={calendar} unit={unit} chosen={slot?.from ?? null} onChoose={choose} />
+          <RunCalendar calendar={calendar} unit={unit} selected={slot?.from ?? null} onChoose={selectSlot} />
         )}
-        <Legend of={Object.entries(RUN_MARKS)} />
+        <Legend of={Object.entries(RUN_ICONS)} />
         <p class="muted small">
           Runs are grouped by scheduled time, in your time zone. Select a cell to list its runs.
-          {calendar.older > 0 && ` ${plural(calendar.older, "older run")} not shown.`}
+          {calendar.olderRunCount > 0 && ` ${pluralize(calendar.olderRunCount, "older run")} not shown.`}
         </p>
       </section>
-      {listEnded(runs).length > 0 && (
+      {listEndedRuns(runs).length > 0 && (
         <section class="card" aria-labelledby="durations">
           <h2 id="durations">Durations</h2>
           <RunPlot runs={runs} />
@@ -125,7 +125,7 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
         <div class="card-head">
           <h2 id="runs">{slot === undefined ? "Runs" : `Runs for ${slotName(unit, slot.from)}`}</h2>
           {slot !== undefined && (
-            <button type="button" onClick={() => choose(null)}>
+            <button type="button" onClick={() => selectSlot(null)}>
               Show all {runs.length}
             </button>
           )}
@@ -136,49 +136,49 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
   );
 }
 
-interface Ended {
+interface EndedRun {
   readonly run: Run;
   readonly ms: number;
 }
 
 function RunPlot({ runs }: { runs: readonly Run[] }) {
-  const ended = listEnded(runs);
-  const most = Math.max(1, ...ended.map(({ ms }) => ms)) * 1.1;
-  const [first = 0, last = first] = [ended[0]?.run.startedAt, ended.at(-1)?.run.startedAt];
+  const endedRuns = listEndedRuns(runs);
+  const max = Math.max(1, ...endedRuns.map(({ ms }) => ms)) * 1.1;
+  const [first = 0, last = first] = [endedRuns[0]?.run.startedAt, endedRuns.at(-1)?.run.startedAt];
   const marginMs = Math.max(5000, (last - first) * 0.03);
   const [from, to] = [first - marginMs, last + marginMs];
   // Draw failures last so successes don't cover them.
-  const isFine = ({ run }: Ended) => Number(run.state === "succeeded");
+  const successRank = ({ run }: EndedRun) => Number(run.state === "succeeded");
   return (
-    <Chart label={summary(ended)} from={from} to={to} values={{ most, format: duration }}>
-      {ended
-        .toSorted((a, b) => isFine(b) - isFine(a))
+    <Chart label={summarizeDurations(endedRuns)} from={from} to={to} values={{ max, format: formatDuration }}>
+      {endedRuns
+        .toSorted((a, b) => successRank(b) - successRank(a))
         .map(({ run, ms }) => (
           <span
             class="ran"
-            data-tip={`${duration(ms)}\n${run.state}${run.attempt > 1 ? `, attempt ${run.attempt}` : ""}\n${daysAndTimes.format(run.startedAt)}`}
-            style={{ "--x": (run.startedAt - from) / (to - from), height: `${(100 * ms) / most}%` }}
+            data-tip={`${formatDuration(ms)}\n${run.state}${run.attempt > 1 ? `, attempt ${run.attempt}` : ""}\n${dateTimeFormat.format(run.startedAt)}`}
+            style={{ "--x": (run.startedAt - from) / (to - from), height: `${(100 * ms) / max}%` }}
             key={run.id}
           >
-            <Mark of={RUN_MARKS[run.state]} />
+            <StatusIcon of={RUN_ICONS[run.state]} />
           </span>
         ))}
     </Chart>
   );
 }
 
-function listEnded(runs: readonly Run[]): Ended[] {
+function listEndedRuns(runs: readonly Run[]): EndedRun[] {
   return runs
     .flatMap((run) => {
-      const ms = tookMs(run);
+      const ms = runDurationMs(run);
       return ms === undefined ? [] : [{ run, ms }];
     })
     .sort((a, b) => a.run.startedAt - b.run.startedAt);
 }
 
-function summary(ended: readonly Ended[]): string {
-  const lengths = ended.map(({ ms }) => ms).sort((a, b) => a - b);
-  const [shortest = 0] = lengths;
-  const middle = lengths[lengths.length >> 1] ?? 0;
-  return `Durations of ${ended.length} runs: ${duration(shortest)} to ${duration(lengths.at(-1) ?? 0)}, median ${duration(middle)}. See the Runs table for details.`;
+function summarizeDurations(endedRuns: readonly EndedRun[]): string {
+  const durations = endedRuns.map(({ ms }) => ms).sort((a, b) => a - b);
+  const [shortest = 0] = durations;
+  const median = durations[durations.length >> 1] ?? 0;
+  return `Durations of ${endedRuns.length} runs: ${formatDuration(shortest)} to ${formatDuration(durations.at(-1) ?? 0)}, median ${formatDuration(median)}. See the Runs table for details.`;
 }

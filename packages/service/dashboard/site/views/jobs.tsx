@@ -1,28 +1,28 @@
 import { useSignal } from "@preact/signals";
-import { Pager, Search, usePages } from "../components/fields.tsx";
-import { count, plural } from "../components/format.ts";
+import { Pager, SearchField, usePagination } from "../components/fields.tsx";
+import { formatCount, pluralize } from "../components/format.ts";
 import { JobTable } from "../components/job-table.tsx";
 import { RunAgainDialog } from "../components/run-again.tsx";
-import { Empty, Loaded, Title } from "../components/view.tsx";
+import { EmptyState, QueryResult, Title } from "../components/view.tsx";
 import { type JobList, loadJobs } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
-import { choices } from "../state/route.ts";
+import { viewParams } from "../state/route.ts";
 import { listFailures, type Run } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
-const PACE = { everyMs: 30_000, gapMs: 5000 };
+const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 5000 };
 
 export function JobsView({ session }: { session: Session }) {
-  const { begins: prefix = "" } = choices.value;
-  const pages = usePages(prefix);
+  const { begins: prefix = "" } = viewParams.value;
+  const pages = usePagination(prefix);
   const { from } = pages;
-  const page = useRefresher<JobList>([session, prefix, from], PACE, (signal) =>
+  const page = useRefresher<JobList>([session, prefix, from], POLL_OPTIONS, (signal) =>
     loadJobs(session.api, prefix, from, signal),
   );
 
-  const again = useSignal<readonly Run[] | null>(null);
+  const runsToRerun = useSignal<readonly Run[] | null>(null);
   // Only each job's latest failure. The job page lists the rest.
-  const failures = session.mayAdminister
+  const failures = session.canAdminister
     ? (page.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
     : [];
   return (
@@ -30,57 +30,61 @@ export function JobsView({ session }: { session: Session }) {
       <div class="card-head">
         <Title>Jobs</Title>
         {failures.length > 0 && (
-          <button type="button" onClick={() => (again.value = failures)}>
-            Run {plural(failures.length, "failed job")} again…
+          <button type="button" onClick={() => (runsToRerun.value = failures)}>
+            Run {pluralize(failures.length, "failed job")} again…
           </button>
         )}
       </div>
       <search class="filters">
-        <Search choice="begins" label="Job name starts with" most={256} placeholder="nightly" />
+        <SearchField choice="begins" label="Job name starts with" maxLength={256} placeholder="nightly" />
       </search>
-      <Loaded from={page} rows={6}>
+      <QueryResult from={page} rows={6}>
         {(data) => (
           <>
             {data.rows.length === 0 ? (
-              <NothingFound searched={prefix !== ""} first={from === undefined} page={data} />
+              <NoResults isFiltered={prefix !== ""} first={from === undefined} page={data} />
             ) : (
               <JobTable rows={data.rows} />
             )}
             <footer class="table-foot">
               <p class="muted" aria-live="polite">
-                {data.rows.length > 0 && summary(data, pages.before)}
+                {data.rows.length > 0 && summarizePage(data, pages.before)}
               </p>
               <Pager pages={pages} cursor={data.cursor} />
               <p class="muted small">Refreshes every 30 s while this tab is active.</p>
             </footer>
           </>
         )}
-      </Loaded>
-      {again.value !== null && (
-        <RunAgainDialog session={session} runs={again.value} onClose={() => (again.value = null)} />
+      </QueryResult>
+      {runsToRerun.value !== null && (
+        <RunAgainDialog
+          session={session}
+          runs={runsToRerun.value}
+          onClose={() => (runsToRerun.value = null)}
+        />
       )}
     </>
   );
 }
 
-function summary({ rows, cursor }: JobList, before: number): string {
-  const jobs = plural(rows.length, "job");
-  if (before === 0 && cursor === undefined) return `${jobs}.`;
-  return `Page ${count(before + 1)}: ${jobs}${cursor === undefined ? " (last page)" : ""}.`;
+function summarizePage({ rows, cursor }: JobList, pageIndex: number): string {
+  const jobs = pluralize(rows.length, "job");
+  if (pageIndex === 0 && cursor === undefined) return `${jobs}.`;
+  return `Page ${formatCount(pageIndex + 1)}: ${jobs}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
-interface NothingProps {
-  readonly searched: boolean;
+interface NoResultsProps {
+  readonly isFiltered: boolean;
   readonly first: boolean;
   readonly page: JobList;
 }
 
-function NothingFound({ searched, first, page }: NothingProps) {
-  if (page.cursor !== undefined) return <Empty title="No jobs on this page. Try the next page." />;
-  if (searched) return <Empty title="No jobs match this prefix." />;
-  if (!first) return <Empty title="There are no longer any jobs on this page." />;
+function NoResults({ isFiltered, first, page }: NoResultsProps) {
+  if (page.cursor !== undefined) return <EmptyState title="No jobs on this page. Try the next page." />;
+  if (isFiltered) return <EmptyState title="No jobs match this prefix." />;
+  if (!first) return <EmptyState title="There are no longer any jobs on this page." />;
   return (
-    <Empty title="No jobs have run yet.">
+    <EmptyState title="No jobs have run yet.">
       <div>
         <p>Add these two lines to create a job that runs once per scheduled time:</p>
         <pre class="example">
@@ -90,6 +94,6 @@ function NothingFound({ searched, first, page }: NothingProps) {
           </code>
         </pre>
       </div>
-    </Empty>
+    </EmptyState>
   );
 }

@@ -1,21 +1,21 @@
 import { useSignal } from "@preact/signals";
 import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
-import { Pager, Search, usePages } from "../components/fields.tsx";
-import { day, duration, plural } from "../components/format.ts";
-import { CreateKeyDialog, NewKeyDialog, RevokeDialog } from "../components/key-dialogs.tsx";
-import { Text } from "../components/text.tsx";
-import { FromNow } from "../components/values.tsx";
-import { Empty, Loaded, Table, Title } from "../components/view.tsx";
-import { useAnswer } from "../state/refresher.ts";
-import { choices } from "../state/route.ts";
+import { Pager, SearchField, usePagination } from "../components/fields.tsx";
+import { formatDate, formatDuration, pluralize } from "../components/format.ts";
+import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/key-dialogs.tsx";
+import { SafeText } from "../components/text.tsx";
+import { RelativeTime } from "../components/values.tsx";
+import { EmptyState, QueryResult, Table, Title } from "../components/view.tsx";
+import { useQuery } from "../state/refresher.ts";
+import { viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
-type Open =
-  | { readonly is: "create" }
-  | { readonly is: "made"; readonly key: CreatedKey }
-  | { readonly is: "revoke"; readonly key: KeyInfo };
+type DialogState =
+  | { readonly type: "create" }
+  | { readonly type: "made"; readonly key: CreatedKey }
+  | { readonly type: "revoke"; readonly key: KeyInfo };
 
-const ROWS = 50;
+const PAGE_SIZE = 50;
 
 interface KeyPage {
   readonly keys: readonly KeyInfo[];
@@ -24,62 +24,62 @@ interface KeyPage {
 }
 
 export function KeysView({ session }: { session: Session }) {
-  const open = useSignal<Open | null>(null);
-  const { contains = "" } = choices.value;
-  const pages = usePages(contains);
-  const query = { contains, cursor: pages.from, limit: ROWS };
-  const keys = useAnswer<KeyPage>(session, "/v1/keys", query, { everyMs: 30_000, gapMs: 0 });
-  const close = () => (open.value = null);
+  const dialog = useSignal<DialogState | null>(null);
+  const { contains = "" } = viewParams.value;
+  const pages = usePagination(contains);
+  const query = { contains, cursor: pages.from, limit: PAGE_SIZE };
+  const keys = useQuery<KeyPage>(session, "/v1/keys", query, { everyMs: 30_000, minIntervalMs: 0 });
+  const close = () => (dialog.value = null);
   return (
     <>
       <div class="card-head">
         <Title>API keys</Title>
-        <button type="button" class="primary" onClick={() => (open.value = { is: "create" })}>
+        <button type="button" class="primary" onClick={() => (dialog.value = { type: "create" })}>
           New key…
         </button>
       </div>
       <search class="filters">
-        <Search choice="contains" label="Search keys" most={100} />
+        <SearchField choice="contains" label="Search keys" maxLength={100} />
       </search>
-      <Loaded from={keys}>
+      <QueryResult from={keys}>
         {(data) => (
           <>
             {data.keys.length === 0 ? (
-              <Empty title={contains === "" ? "No keys yet." : "No matching keys."}>
+              <EmptyState title={contains === "" ? "No keys yet." : "No matching keys."}>
                 Create a key for each app, with only the permissions it needs.
-              </Empty>
+              </EmptyState>
             ) : (
               <KeyTable
                 keys={data.keys.toReversed()}
-                onRevoke={(key) => (open.value = { is: "revoke", key })}
+                onRevoke={(key) => (dialog.value = { type: "revoke", key })}
               />
             )}
             {data.total > 0 && (
               <footer class="table-foot">
                 <p class="muted" aria-live="polite">
-                  {plural(data.total, "key")}, newest first.
+                  {pluralize(data.total, "key")}, newest first.
                 </p>
                 <Pager pages={pages} cursor={data.cursor} />
               </footer>
             )}
           </>
         )}
-      </Loaded>
-      {open.value?.is === "create" && (
+      </QueryResult>
+      {dialog.value?.type === "create" && (
         <CreateKeyDialog
           session={session}
           onClose={close}
-          onMade={(key) => {
-            open.value = { is: "made", key };
+          onCreated={(key) => {
+            dialog.value = { type: "made", key };
             keys.poke();
           }}
         />
       )}
-      {open.value?.is === "made" && <NewKeyDialog made={open.value.key} onClose={close} />}
-      {open.value?.is === "revoke" && (
+      {dialog.value?.type === "made" && <KeyCreatedDialog made={dialog.value.key} onClose={close} />}
+      {dialog.value?.type === "revoke" && (
         <RevokeDialog
           session={session}
-          revoked={open.value.key}
+          apiKey={dialog.value.key}
           onClose={close}
           onRevoked={() => {
             close();
@@ -111,10 +111,10 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
       {keys.map((key) => (
         <tr key={key.id}>
           <th scope="row">
-            <Text value={key.label} />
+            <SafeText value={key.label} />
             <code class="small muted block">{key.shown}</code>
             <span class="narrow muted small">
-              <FromNow at={key.lastUsedAt} none="never" />
+              <RelativeTime at={key.lastUsedAt} none="never" />
             </span>
           </th>
           <td>
@@ -127,14 +127,14 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
           <td class="wide actor">
             {key.prefixes.map((prefix) => (
               <div key={prefix}>
-                {prefix === "" ? <span class="muted">all</span> : <Text value={prefix} />}
+                {prefix === "" ? <span class="muted">all</span> : <SafeText value={prefix} />}
               </div>
             ))}
           </td>
           <td class="wide small">{describeLimits(key)}</td>
-          <td class="wide small">{day(key.createdAt)}</td>
+          <td class="wide small">{formatDate(key.createdAt)}</td>
           <td class="wide small">
-            <FromNow at={key.lastUsedAt} none="never" />
+            <RelativeTime at={key.lastUsedAt} none="never" />
           </td>
           <td class="number">
             <button
@@ -154,9 +154,11 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
 
 function describeLimits({ maxTtlMs, rateLimit, expiresAt }: KeyInfo): string {
   const limits = [
-    ...(maxTtlMs === undefined ? [] : [`leases up to ${duration(maxTtlMs)}`]),
-    ...(rateLimit === undefined ? [] : [`${rateLimit.requests} requests / ${duration(rateLimit.windowMs)}`]),
-    ...(expiresAt === undefined ? [] : [`expires ${day(expiresAt)}`]),
+    ...(maxTtlMs === undefined ? [] : [`leases up to ${formatDuration(maxTtlMs)}`]),
+    ...(rateLimit === undefined
+      ? []
+      : [`${rateLimit.requests} requests / ${formatDuration(rateLimit.windowMs)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${formatDate(expiresAt)}`]),
   ];
   return limits.length === 0 ? "none" : limits.join(", ");
 }

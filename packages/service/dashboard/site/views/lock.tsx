@@ -5,54 +5,54 @@ import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protoc
 import { buildPath } from "../api/client.ts";
 import { BreakDialog } from "../components/break-dialog.tsx";
 import { EventList } from "../components/event-list.tsx";
-import { count, plural } from "../components/format.ts";
+import { formatCount, pluralize } from "../components/format.ts";
 import { HolderList, WaiterList } from "../components/holders-and-waiters.tsx";
 import { NodeVotes } from "../components/nodes.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { State } from "../components/status-icons.tsx";
-import { Text } from "../components/text.tsx";
+import { StatusLabel } from "../components/status-icons.tsx";
+import { SafeText } from "../components/text.tsx";
 import { Timeline } from "../components/timeline.tsx";
-import { Fence, Kind } from "../components/values.tsx";
-import { Empty, Fact, Loaded, Title } from "../components/view.tsx";
+import { FencingToken, KindLabel } from "../components/values.tsx";
+import { DetailItem, EmptyState, QueryResult, Title } from "../components/view.tsx";
 import { watch } from "../state/live.ts";
-import { useAnswer } from "../state/refresher.ts";
+import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 
 type Holder = InspectionBody["holders"][number];
 
-const PACE = { everyMs: 5000, gapMs: 400 };
+const POLL_OPTIONS = { everyMs: 5000, minIntervalMs: 400 };
 /** Loads the history without polling, because later events arrive on the stream. */
-const ONCE = { everyMs: Number.POSITIVE_INFINITY, gapMs: 0 };
-const EVENTS_KEPT = 500;
+const NO_POLLING = { everyMs: Number.POSITIVE_INFINITY, minIntervalMs: 0 };
+const MAX_EVENTS = 500;
 
 export function LockView({ session, name }: { session: Session; name: string }) {
-  const now = useAnswer<InspectionBody>(session, buildPath("locks", name), {}, PACE);
-  const history = useAnswer<HistoryBody>(session, "/v1/history", { name, limit: EVENTS_KEPT }, ONCE);
-  const heard = useSignal<readonly LockEventBody[]>([]);
+  const inspection = useQuery<InspectionBody>(session, buildPath("locks", name), {}, POLL_OPTIONS);
+  const history = useQuery<HistoryBody>(session, "/v1/history", { name, limit: MAX_EVENTS }, NO_POLLING);
+  const liveEvents = useSignal<readonly LockEventBody[]>([]);
   useEffect(
     () =>
       watch({
         api: session.api,
         only: { name },
         onOpen: () => {
-          now.poke();
+          inspection.poke();
           history.poke();
         },
         onEvent: (event) => {
-          heard.value = [...heard.value, event].slice(-EVENTS_KEPT);
-          now.poke();
+          liveEvents.value = [...liveEvents.value, event].slice(-MAX_EVENTS);
+          inspection.poke();
         },
       }),
     [],
   );
   // An event can appear in both the history and the stream, so deduplicate by ID.
-  const known = [...(history.data.value?.events ?? []), ...heard.value].map(
+  const eventEntries = [...(history.data.value?.events ?? []), ...liveEvents.value].map(
     (event) => [event.id, event] as const,
   );
-  const events = [...new Map(known).values()].sort(byTime).slice(-EVENTS_KEPT);
-  const breaking = useSignal<{ readonly holder?: Holder } | null>(null);
+  const events = [...new Map(eventEntries).values()].sort(byTime).slice(-MAX_EVENTS);
+  const releaseTarget = useSignal<{ readonly holder?: Holder } | null>(null);
   const resultText = useSignal("");
-  const lock = now.data.value;
+  const lock = inspection.data.value;
   return (
     <>
       <nav aria-label="Back">
@@ -60,15 +60,15 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       </nav>
       <div class="lock-head">
         <Title>
-          <Text value={name} title={false} />
+          <SafeText value={name} title={false} />
         </Title>
-        {session.mayAdminister && lock !== null && (
+        {session.canAdminister && lock !== null && (
           <button
             type="button"
             class="danger"
             disabled={!lock.held}
             title={lock.held ? undefined : "This lock isn't held"}
-            onClick={() => (breaking.value = {})}
+            onClick={() => (releaseTarget.value = {})}
           >
             Force release…
           </button>
@@ -77,22 +77,24 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       <p class="said" role="status">
         {resultText.value}
       </p>
-      <Loaded from={now}>
+      <QueryResult from={inspection}>
         {(lock) => (
           <>
-            {mayBeKey(lock) && <OnceKeys session={session} keys={candidateKeys(name)} version={lock.held} />}
+            {mayBeOnceKey(lock) && (
+              <OnceKeys session={session} keys={candidateKeys(name)} version={lock.held} />
+            )}
             <Summary lock={lock} />
             <div class="lock-now">
               <section class="card" aria-labelledby="holders">
                 <h2 id="holders">{lock.capacity > 1 || lock.holders.length > 1 ? "Holders" : "Holder"}</h2>
                 {lock.holders.length === 0 ? (
-                  <Empty title="No holder." />
+                  <EmptyState title="No holder." />
                 ) : (
                   <HolderList
                     holders={lock.holders}
                     onRelease={
-                      session.mayAdminister && lock.holders.length > 1
-                        ? (holder) => (breaking.value = { holder })
+                      session.canAdminister && lock.holders.length > 1
+                        ? (holder) => (releaseTarget.value = { holder })
                         : undefined
                     }
                   />
@@ -113,17 +115,17 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             </p>
           </>
         )}
-      </Loaded>
-      {breaking.value !== null && lock !== null && (
+      </QueryResult>
+      {releaseTarget.value !== null && lock !== null && (
         <BreakDialog
           session={session}
           lock={lock}
-          holder={breaking.value.holder}
-          onClose={() => (breaking.value = null)}
+          holder={releaseTarget.value.holder}
+          onClose={() => (releaseTarget.value = null)}
           onBroken={(text) => {
-            breaking.value = null;
+            releaseTarget.value = null;
             resultText.value = text;
-            now.poke();
+            inspection.poke();
           }}
         />
       )}
@@ -135,38 +137,38 @@ export function LockView({ session, name }: { session: Session; name: string }) 
  * Whether this name could belong to a `once` key. Returns false for an ordinary lock that's in use, so the page can
  * skip the key lookup.
  */
-function mayBeKey({ name, kind }: InspectionBody): boolean {
+function mayBeOnceKey({ name, kind }: InspectionBody): boolean {
   return kind === undefined || keyOfLock(name) !== undefined;
 }
 
 /** Stale waiters are only counted among the first 100, because the rest have no details. */
 function queueText({ waiting, waiters }: InspectionBody): string {
-  const gone = waiters.filter((waiter) => waiter.gone).length;
+  const staleCount = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
-  return `${plural(waiting - gone, "waiter")}${gone === 0 ? "" : `, plus ${count(gone)} stale`}`;
+  return `${pluralize(waiting - staleCount, "waiter")}${staleCount === 0 ? "" : `, plus ${formatCount(staleCount)} stale`}`;
 }
 
 function Summary({ lock }: { lock: InspectionBody }) {
   return (
     <dl class="facts">
-      <Fact name="State">
-        <State
+      <DetailItem name="State">
+        <StatusLabel
           mark={lock.held ? ["circle", "accent"] : ["ring", "muted"]}
           text={lock.held ? "Held" : "Free"}
         />
-      </Fact>
-      <Fact name="Kind">
-        {lock.kind === undefined ? <span class="muted">not in use</span> : <Kind value={lock.kind} />}
-      </Fact>
+      </DetailItem>
+      <DetailItem name="Kind">
+        {lock.kind === undefined ? <span class="muted">not in use</span> : <KindLabel value={lock.kind} />}
+      </DetailItem>
       {lock.kind === "semaphore" && (
-        <Fact name="Permits">
-          {count(lock.used)} of {count(lock.capacity)}
-        </Fact>
+        <DetailItem name="Permits">
+          {formatCount(lock.used)} of {formatCount(lock.capacity)}
+        </DetailItem>
       )}
-      <Fact name="Queue">{queueText(lock)}</Fact>
-      <Fact name="Last fencing token">
-        {lock.lastFence === 0 ? <span class="muted">none</span> : <Fence value={lock.lastFence} />}
-      </Fact>
+      <DetailItem name="Queue">{queueText(lock)}</DetailItem>
+      <DetailItem name="Last fencing token">
+        {lock.lastFence === 0 ? <span class="muted">none</span> : <FencingToken value={lock.lastFence} />}
+      </DetailItem>
     </dl>
   );
 }
@@ -176,7 +178,7 @@ function Summary({ lock }: { lock: InspectionBody }) {
  * which can be after later events.
  */
 function byTime(a: LockEventBody, b: LockEventBody): number {
-  const [timeA = 0, countA = 0] = a.id.split("-").map(Number);
-  const [timeB = 0, countB = 0] = b.id.split("-").map(Number);
-  return a.at - b.at || timeA - timeB || countA - countB;
+  const [timeA = 0, sequenceA = 0] = a.id.split("-").map(Number);
+  const [timeB = 0, sequenceB = 0] = b.id.split("-").map(Number);
+  return a.at - b.at || timeA - timeB || sequenceA - sequenceB;
 }

@@ -1,22 +1,22 @@
 import { candidateKeys } from "@holdfast/sdk/internal";
 import { useEffect } from "preact/hooks";
 import type { LockPageBody } from "../../../protocol/index.ts";
-import { Pager, Search, usePages } from "../components/fields.tsx";
-import { count, plural } from "../components/format.ts";
-import { Freshness } from "../components/freshness.tsx";
-import { HeldBy } from "../components/held-by.tsx";
-import { LockTable, SORTS, type Sort } from "../components/lock-table.tsx";
+import { Pager, SearchField, usePagination } from "../components/fields.tsx";
+import { formatCount, pluralize } from "../components/format.ts";
+import { FreshnessNotice } from "../components/freshness.tsx";
+import { HolderHistory } from "../components/held-by.tsx";
+import { LockTable, SORT_KEYS, type SortKey } from "../components/lock-table.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { Stuck } from "../components/stuck.tsx";
-import { Text } from "../components/text.tsx";
-import { Empty, Loaded, Title } from "../components/view.tsx";
+import { ProblemsPanel } from "../components/stuck.tsx";
+import { SafeText } from "../components/text.tsx";
+import { EmptyState, QueryResult, Title } from "../components/view.tsx";
 import { watch } from "../state/live.ts";
-import { useAnswer } from "../state/refresher.ts";
-import { type Choices, choices, choose, linkTo } from "../state/route.ts";
+import { useQuery } from "../state/refresher.ts";
+import { linkTo, setViewParams, type ViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
-const PACE = { everyMs: 10_000, gapMs: 2000 };
-const KINDS = [
+const POLL_OPTIONS = { everyMs: 10_000, minIntervalMs: 2000 };
+const KIND_OPTIONS = [
   ["", "all kinds"],
   ["mutex", "mutexes"],
   ["readwrite", "read/write"],
@@ -24,13 +24,13 @@ const KINDS = [
 ] as const;
 
 export function LocksView({ session }: { session: Session }) {
-  const filter = filterIn(choices.value);
+  const filter = parseFilter(viewParams.value);
   const { prefix, contains, kind, holder, queue, sort } = filter;
-  const pages = usePages(JSON.stringify(filter));
+  const pages = usePagination(JSON.stringify(filter));
   const { from } = pages;
 
-  const query = { ...filter, cursor: from, limit: ROWS };
-  const page = useAnswer<LockPageBody>(session, "/v1/locks", query, PACE);
+  const query = { ...filter, cursor: from, limit: PAGE_SIZE };
+  const page = useQuery<LockPageBody>(session, "/v1/locks", query, POLL_OPTIONS);
   useEffect(
     () =>
       watch({
@@ -51,17 +51,17 @@ export function LocksView({ session }: { session: Session }) {
     <>
       <Title>Locks</Title>
       <search class="filters">
-        <Search choice="begins" label="Name starts with" most={512} placeholder="invoice:" />
-        <Search choice="contains" label="Name contains" most={512} placeholder="any text" />
-        <Search choice="holder" label="Held by" most={100} placeholder="host or key" />
+        <SearchField choice="begins" label="Name starts with" maxLength={512} placeholder="invoice:" />
+        <SearchField choice="contains" label="Name contains" maxLength={512} placeholder="any text" />
+        <SearchField choice="holder" label="Held by" maxLength={100} placeholder="host or key" />
         <label>
           <span>Kind</span>
           <select
             name="kind"
             value={kind}
-            onChange={({ currentTarget }) => choose({ kind: currentTarget.value })}
+            onChange={({ currentTarget }) => setViewParams({ kind: currentTarget.value })}
           >
-            {KINDS.map(([value, text]) => (
+            {KIND_OPTIONS.map(([value, text]) => (
               <option value={value} key={value}>
                 {text}
               </option>
@@ -73,28 +73,29 @@ export function LocksView({ session }: { session: Session }) {
             type="checkbox"
             name="queue"
             checked={queue === "waiting"}
-            onChange={({ currentTarget }) => choose({ queue: currentTarget.checked ? "waiting" : "" })}
+            onChange={({ currentTarget }) => setViewParams({ queue: currentTarget.checked ? "waiting" : "" })}
           />
           <span>Has waiters</span>
         </label>
       </search>
-      {!isNarrow(filter) && sort === "name" && from === undefined && <Stuck session={session} />}
-      {data !== null && <Freshness page={data} />}
-      <Loaded from={page} rows={8}>
+      {!isFiltered(filter) && sort === "name" && from === undefined && <ProblemsPanel session={session} />}
+      {data !== null && <FreshnessNotice page={data} />}
+      <QueryResult from={page} rows={8}>
         {({ locks, complete = true }) =>
           locks.length === 0 ? (
-            complete && <NothingFound filter={filter} first={from === undefined} />
+            complete && <NoResults filter={filter} first={from === undefined} />
           ) : (
             <LockTable rows={locks} sort={sort} />
           )
         }
-      </Loaded>
+      </QueryResult>
       {data?.locks.length === 0 && <OnceKeys session={session} keys={candidateKeys(prefix || contains)} />}
-      {holder !== "" && <HeldBy session={session} holder={holder} />}
+      {holder !== "" && <HolderHistory session={session} holder={holder} />}
       {data !== null && (
         <footer class="table-foot">
           <p class="muted" aria-live="polite">
-            {(data.locks.length > 0 || pages.before > 0) && summary(data, contains !== "", pages.before)}
+            {(data.locks.length > 0 || pages.before > 0) &&
+              summarizePage(data, contains !== "", pages.before)}
           </p>
           <Pager pages={pages} cursor={data.cursor} />
           <p class="muted small">
@@ -107,37 +108,39 @@ export function LocksView({ session }: { session: Session }) {
   );
 }
 
-function summary(page: LockPageBody, isSearch: boolean, before: number): string {
+function summarizePage(page: LockPageBody, isSearch: boolean, pageIndex: number): string {
   const { locks, total = locks.length, cursor, complete = true } = page;
-  const among = complete ? "" : " (list may be incomplete)";
-  if (isSearch && before === 0) return `${plural(total, "match", "matches")} among the locks in use${among}.`;
-  if (before === 0 && cursor === undefined) return `${plural(total, "lock")} in use${among}.`;
-  return `Page ${count(before + 1)}: ${plural(locks.length, "lock")} of ${count(total)}${among}${cursor === undefined ? " (last page)" : ""}.`;
+  const incompleteText = complete ? "" : " (list may be incomplete)";
+  if (isSearch && pageIndex === 0)
+    return `${pluralize(total, "match", "matches")} among the locks in use${incompleteText}.`;
+  if (pageIndex === 0 && cursor === undefined) return `${pluralize(total, "lock")} in use${incompleteText}.`;
+  return `Page ${formatCount(pageIndex + 1)}: ${pluralize(locks.length, "lock")} of ${formatCount(total)}${incompleteText}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
-function NothingFound({ filter, first }: { filter: Filter; first: boolean }) {
+function NoResults({ filter, first }: { filter: Filter; first: boolean }) {
   const { prefix, contains, kind, holder, queue } = filter;
-  if (`${contains}${kind}${holder}${queue}` !== "") return <Empty title="No matching locks are in use." />;
+  if (`${contains}${kind}${holder}${queue}` !== "")
+    return <EmptyState title="No matching locks are in use." />;
   if (prefix !== "")
     return (
-      <Empty title="No locks with this prefix are in use.">
+      <EmptyState title="No locks with this prefix are in use.">
         <a {...linkTo("locks", prefix)}>
-          View <Text value={prefix} title={false} /> anyway
+          View <SafeText value={prefix} title={false} /> anyway
         </a>
-      </Empty>
+      </EmptyState>
     );
-  if (!first) return <Empty title="There are no longer any locks on this page." />;
+  if (!first) return <EmptyState title="There are no longer any locks on this page." />;
   return (
-    <Empty title="No locks are in use.">
+    <EmptyState title="No locks are in use.">
       <p>
         Acquire a lock to see it here: <code>POST /v1/locks/my-first-lock/acquire</code>. See the{" "}
         <a href="./docs">API reference</a> for details.
       </p>
-    </Empty>
+    </EmptyState>
   );
 }
 
-const ROWS = 50;
+const PAGE_SIZE = 50;
 
 interface Filter {
   readonly prefix: string;
@@ -146,20 +149,27 @@ interface Filter {
   /** Matches a holder by the name in its metadata, the label of its API key, or a prefix of its hash. */
   readonly holder: string;
   readonly queue: string;
-  readonly sort: Sort;
+  readonly sort: SortKey;
 }
 
-function filterIn({ begins = "", contains = "", kind = "", holder = "", queue = "", sort }: Choices): Filter {
+function parseFilter({
+  begins = "",
+  contains = "",
+  kind = "",
+  holder = "",
+  queue = "",
+  sort,
+}: ViewParams): Filter {
   return {
     prefix: begins,
     contains,
     kind,
     holder: holder.trim(),
     queue,
-    sort: SORTS.find((known) => known === sort) ?? "name",
+    sort: SORT_KEYS.find((sortKey) => sortKey === sort) ?? "name",
   };
 }
 
-function isNarrow({ prefix, contains, kind, holder, queue }: Filter): boolean {
+function isFiltered({ prefix, contains, kind, holder, queue }: Filter): boolean {
   return `${prefix}${contains}${kind}${holder}${queue}` !== "";
 }

@@ -1,49 +1,54 @@
 import { candidateKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { ApiError } from "../api/client.ts";
-import { useSending } from "../components/dialog.tsx";
-import { Choice, Search } from "../components/fields.tsx";
+import { useFormSubmit } from "../components/dialog.tsx";
+import { SearchField, ToggleGroup } from "../components/fields.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { Empty, Title } from "../components/view.tsx";
-import { mayReadKey } from "../state/once.ts";
-import { choices, choose } from "../state/route.ts";
+import { EmptyState, Title } from "../components/view.tsx";
+import { canReadKey } from "../state/once.ts";
+import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
-const WAYS = [
+const SEARCH_MODES = [
   ["Once key", ""],
   ["HTTP request", "request"],
 ] as const;
 
 export function OnceView({ session }: { session: Session }) {
-  const { find = "" } = choices.value;
+  const { find = "" } = viewParams.value;
   return (
     <>
       <Title>Once</Title>
       <p class="muted">Find out why a webhook or request was skipped, and allow it to run again.</p>
       <div>
-        <Choice label="Search by" options={WAYS} value={find} onChoose={(way) => choose({ find: way })} />
+        <ToggleGroup
+          label="Search by"
+          options={SEARCH_MODES}
+          value={find}
+          onChoose={(mode) => setViewParams({ find: mode })}
+        />
       </div>
-      {find === "request" ? <ByRequest session={session} /> : <ByKey session={session} />}
+      {find === "request" ? <SearchByRequest session={session} /> : <SearchByKey session={session} />}
     </>
   );
 }
 
-function ByKey({ session }: { session: Session }) {
-  const { key = "" } = choices.value;
+function SearchByKey({ session }: { session: Session }) {
+  const { key = "" } = viewParams.value;
   return (
     <>
       <search>
-        <Search
+        <SearchField
           choice="key"
           label="Full key, exactly as your application passes it"
-          most={512}
+          maxLength={512}
           placeholder="payments:evt_1"
         />
       </search>
       {key !== "" && (
-        <Found session={session} keys={candidateKeys(key)}>
+        <SearchResults session={session} keys={candidateKeys(key)}>
           The key is new, expired, or cleared, so the next call will run. Keys used with isFirst aren't shown.
-        </Found>
+        </SearchResults>
       )}
     </>
   );
@@ -53,9 +58,9 @@ function ByKey({ session }: { session: Session }) {
  * The form's Caller field may contain a bearer token. The browser hashes the field's value, and never sends the
  * original or puts it in the URL.
  */
-function ByRequest({ session }: { session: Session }) {
+function SearchByRequest({ session }: { session: Session }) {
   const keys = useSignal<readonly string[] | null>(null);
-  const { wrong, submit } = useSending(async (form) => {
+  const { errorMessage, submit } = useFormSubmit(async (form) => {
     if (!isSecureContext)
       throw new ApiError(
         0,
@@ -82,31 +87,39 @@ function ByRequest({ session }: { session: Session }) {
         </button>
       </form>
       <p class="muted small">The Caller value is hashed in your browser and never leaves this tab.</p>
-      {wrong !== "" && (
+      {errorMessage !== "" && (
         <p class="notice" data-tone="bad" role="alert">
-          {wrong}
+          {errorMessage}
         </p>
       )}
       {keys.value !== null && (
-        <Found session={session} keys={keys.value}>
+        <SearchResults session={session} keys={keys.value}>
           The caller and key must match the original request exactly. If they do, the next retry will run.
-        </Found>
+        </SearchResults>
       )}
     </>
   );
 }
 
-function Found({ session, keys, children }: { session: Session; keys: readonly string[]; children: string }) {
-  if (keys.length === 0) return <Empty title="This value is too long to be a once key." />;
-  if (!keys.some((key) => mayReadKey(session, key)))
+function SearchResults({
+  session,
+  keys,
+  children,
+}: {
+  session: Session;
+  keys: readonly string[];
+  children: string;
+}) {
+  if (keys.length === 0) return <EmptyState title="This value is too long to be a once key." />;
+  if (!keys.some((key) => canReadKey(session, key)))
     return (
-      <Empty title="Your API key doesn't have permission to view this.">
+      <EmptyState title="Your API key doesn't have permission to view this.">
         Your API key needs a prefix that covers this once key's full name, which starts with "once:".
-      </Empty>
+      </EmptyState>
     );
   return (
     <OnceKeys session={session} keys={keys}>
-      <Empty title="Nothing is stored for this key.">{children}</Empty>
+      <EmptyState title="Nothing is stored for this key.">{children}</EmptyState>
     </OnceKeys>
   );
 }

@@ -1,15 +1,15 @@
 import type { OverviewBody } from "../../../protocol/index.ts";
 import { Chart } from "../components/chart.tsx";
-import { Choice } from "../components/fields.tsx";
-import { count, duration, percent, time } from "../components/format.ts";
+import { ToggleGroup } from "../components/fields.tsx";
+import { formatCount, formatDuration, formatPercent, formatTime } from "../components/format.ts";
 import { Nodes } from "../components/nodes.tsx";
-import { type Colour, Legend } from "../components/status-icons.tsx";
-import { Empty, Fact, Loaded, Table, Title } from "../components/view.tsx";
-import { useAnswer } from "../state/refresher.ts";
-import { choices, choose } from "../state/route.ts";
+import { type Color, Legend } from "../components/status-icons.tsx";
+import { DetailItem, EmptyState, QueryResult, Table, Title } from "../components/view.tsx";
+import { useQuery } from "../state/refresher.ts";
+import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
-const SPANS = [
+const TIME_RANGES = [
   ["15 min", 15],
   ["1 h", 60],
   ["6 h", 360],
@@ -18,25 +18,25 @@ const SPANS = [
 
 export function OverviewView({ session }: { session: Session }) {
   // Stored in the URL so it survives switching tenants.
-  const { minutes = "60" } = choices.value;
-  const shownMinutes = SPANS.find(([, known]) => String(known) === minutes)?.[1] ?? 60;
-  const pace = { everyMs: 30_000, gapMs: 5000 };
-  const overview = useAnswer<OverviewBody>(session, "/v1/overview", { minutes: shownMinutes }, pace);
+  const { minutes = "60" } = viewParams.value;
+  const shownMinutes = TIME_RANGES.find(([, rangeMinutes]) => String(rangeMinutes) === minutes)?.[1] ?? 60;
+  const pollOptions = { everyMs: 30_000, minIntervalMs: 5000 };
+  const overview = useQuery<OverviewBody>(session, "/v1/overview", { minutes: shownMinutes }, pollOptions);
   return (
     <>
       <div class="card-head">
         <Title>Overview</Title>
-        <Choice
+        <ToggleGroup
           label="Time range"
-          options={SPANS}
+          options={TIME_RANGES}
           value={shownMinutes}
-          onChoose={(chosen) => choose({ minutes: String(chosen) })}
+          onChoose={(selected) => setViewParams({ minutes: String(selected) })}
         />
       </div>
       <Nodes session={session} />
-      <Loaded from={overview} rows={6}>
+      <QueryResult from={overview} rows={6}>
         {(data) => <Plots data={data} />}
-      </Loaded>
+      </QueryResult>
     </>
   );
 }
@@ -45,29 +45,29 @@ type Minute = OverviewBody["minutes"][number];
 
 interface PlotProps {
   readonly title: string;
-  readonly about: string;
+  readonly description: string;
   readonly lines: readonly (readonly [
     label: string,
-    colour: Colour,
+    color: Color,
     value: (minute: Minute) => number | undefined,
   ])[];
   /** Draws the first series as bars and formats values as integers. */
-  readonly counts?: true;
+  readonly isCount?: true;
 }
 
 const PLOTS: readonly PlotProps[] = [
   {
     title: "Acquisitions per minute",
-    about: "Contended: acquisitions that had to wait, plus waits that timed out.",
+    description: "Contended: acquisitions that had to wait, plus waits that timed out.",
     lines: [
       ["Acquisitions", "accent", ({ grants }) => grants],
       ["Contended", "second", ({ contended }) => contended],
     ],
-    counts: true,
+    isCount: true,
   },
   {
     title: "Wait time",
-    about: "Across all acquisitions, including those that didn't wait.",
+    description: "Across all acquisitions, including those that didn't wait.",
     lines: [
       ["p50", "accent", ({ waitP50Ms }) => waitP50Ms],
       ["p99", "second", ({ waitP99Ms }) => waitP99Ms],
@@ -75,33 +75,33 @@ const PLOTS: readonly PlotProps[] = [
   },
   {
     title: "Lost leases per minute",
-    about: "Leases that ended before they were released.",
+    description: "Leases that ended before they were released.",
     lines: [["Lost leases", "bad", ({ losses }) => losses]],
-    counts: true,
+    isCount: true,
   },
 ];
 
 function Plots({ data }: { data: OverviewBody }) {
-  const sum = (of: "grants" | "contended" | "losses") =>
-    data.minutes.reduce((all, minute) => all + minute[of], 0);
+  const sum = (field: "grants" | "contended" | "losses") =>
+    data.minutes.reduce((total, minute) => total + minute[field], 0);
   const [grants, contended, losses] = [sum("grants"), sum("contended"), sum("losses")];
   const worstWaitMs = Math.max(...data.minutes.map(({ waitP99Ms = -1 }) => waitP99Ms));
   if (grants + contended + losses === 0)
     return (
-      <Empty title="No locks were acquired in this period.">
+      <EmptyState title="No locks were acquired in this period.">
         Only requests through this service are counted.
-      </Empty>
+      </EmptyState>
     );
   return (
     <>
       <dl class="facts big">
-        <Fact name="Acquisitions">{count(grants)}</Fact>
+        <DetailItem name="Acquisitions">{formatCount(grants)}</DetailItem>
         {/* `contended` includes unsuccessful waits, so it can exceed `grants`. */}
-        <Fact name="Contention">{percent(contended / Math.max(grants, contended, 1))}</Fact>
-        <Fact name="Worst p99 wait">{worstWaitMs < 0 ? "–" : duration(worstWaitMs)}</Fact>
-        <Fact name="Lost leases">
-          <span data-tone={losses > 0 ? "bad" : undefined}>{count(losses)}</span>
-        </Fact>
+        <DetailItem name="Contention">{formatPercent(contended / Math.max(grants, contended, 1))}</DetailItem>
+        <DetailItem name="Worst p99 wait">{worstWaitMs < 0 ? "–" : formatDuration(worstWaitMs)}</DetailItem>
+        <DetailItem name="Lost leases">
+          <span data-tone={losses > 0 ? "bad" : undefined}>{formatCount(losses)}</span>
+        </DetailItem>
       </dl>
       {!data.complete && (
         <p class="notice" data-tone="warn">
@@ -118,28 +118,34 @@ function Plots({ data }: { data: OverviewBody }) {
   );
 }
 
-function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: readonly Minute[] }) {
-  const format = counts ? count : duration;
-  const shown = (value: number | undefined) => (value === undefined ? "–" : format(value));
+function Plot({ title, description, lines, isCount, minutes }: PlotProps & { minutes: readonly Minute[] }) {
+  const format = isCount ? formatCount : formatDuration;
+  const formatValue = (value: number | undefined) => (value === undefined ? "–" : format(value));
   const from = minutes[0]?.at ?? 0;
-  const many = minutes.length;
-  const most = Math.max(1, ...lines.flatMap(([, , value]) => minutes.map((one) => value(one) ?? 0))) * 1.1;
+  const minuteCount = minutes.length;
+  const max =
+    Math.max(1, ...lines.flatMap(([, , value]) => minutes.map((minute) => value(minute) ?? 0))) * 1.1;
   return (
     <figure class="plot card">
       <figcaption>
         <h2>{title}</h2>
-        <p class="muted">{about}</p>
-        <Legend of={lines.map(([label, colour]) => [label, ["square", colour]])} />
+        <p class="muted">{description}</p>
+        <Legend of={lines.map(([label, color]) => [label, ["square", color]])} />
       </figcaption>
-      <Chart from={from} to={from + many * 60_000} values={{ most, format }}>
-        <svg class="lines" viewBox={`0 0 ${many} ${most}`} preserveAspectRatio="none" aria-hidden="true">
-          {lines.map(([label, colour, value], index) => {
+      <Chart from={from} to={from + minuteCount * 60_000} values={{ max, format }}>
+        <svg
+          class="lines"
+          viewBox={`0 0 ${minuteCount} ${max}`}
+          preserveAspectRatio="none"
+          aria-hidden="true"
+        >
+          {lines.map(([label, color, value], index) => {
             const values = minutes.map(value);
-            const paint = `var(--${colour})`;
-            return counts && index === 0 ? (
-              <path key={label} d={bars(values)} fill={paint} stroke={paint} />
+            const cssColor = `var(--${color})`;
+            return isCount && index === 0 ? (
+              <path key={label} d={barsPath(values)} fill={cssColor} stroke={cssColor} />
             ) : (
-              <path key={label} d={line(values)} stroke={paint} stroke-width="2" />
+              <path key={label} d={linePath(values)} stroke={cssColor} stroke-width="2" />
             );
           })}
         </svg>
@@ -147,10 +153,10 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
           {minutes.map((minute, index) => (
             <span
               data-tip={[
-                time(minute.at),
-                ...lines.map(([label, , value]) => `${label}: ${shown(value(minute))}`),
+                formatTime(minute.at),
+                ...lines.map(([label, , value]) => `${label}: ${formatValue(value(minute))}`),
               ].join("\n")}
-              style={{ "--x": index / many }}
+              style={{ "--x": index / minuteCount }}
               key={minute.at}
             />
           ))}
@@ -163,10 +169,10 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
           <Table columns={["Minute", ...lines.map(([label]) => [label, "number"] as const)]}>
             {minutes.map((minute) => (
               <tr key={minute.at}>
-                <th scope="row">{time(minute.at)}</th>
+                <th scope="row">{formatTime(minute.at)}</th>
                 {lines.map(([label, , value]) => (
                   <td class="number" key={label}>
-                    {shown(value(minute))}
+                    {formatValue(value(minute))}
                   </td>
                 ))}
               </tr>
@@ -181,12 +187,12 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
 type Values = readonly (number | undefined)[];
 
 /** One x-axis unit is one minute. */
-function bars(values: Values): string {
+function barsPath(values: Values): string {
   return values.map((value, index) => (value ? `M${index + 0.15} 0V${value}h.7V0Z` : "")).join("");
 }
 
 /** Leaves gaps for missing values. */
-function line(values: Values): string {
+function linePath(values: Values): string {
   return values
     .map((value, index) => {
       const isFirst = values[index - 1] === undefined;

@@ -1,12 +1,12 @@
-import { useSending } from "../components/dialog.tsx";
+import { useFormSubmit } from "../components/dialog.tsx";
 import icon from "../icon.svg";
-import { endedBecause, signIn, TENANT_PATTERN } from "../state/session.ts";
+import { signIn, signOutReason, TENANT_PATTERN } from "../state/session.ts";
 
 export function SignInView() {
-  const { wrong, busy, submit } = useSending((form) =>
+  const { errorMessage, busy, submit } = useFormSubmit((form) =>
     signIn({ key: String(form.get("key")).trim(), tenant: String(form.get("tenant")).trim() }),
   );
-  const errorText = wrong || endedBecause.value;
+  const errorText = errorMessage || signOutReason.value;
   return (
     <main class="sign-in">
       <form class="card" onSubmit={submit}>
@@ -24,7 +24,7 @@ export function SignInView() {
             autocomplete="off"
             spellcheck={false}
             autofocus
-            aria-invalid={wrong !== ""}
+            aria-invalid={errorMessage !== ""}
             aria-describedby="sign-in-said"
           />
         </label>

@@ -1,32 +1,32 @@
 import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
 import { chooseLockName } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import type { Move } from "../compare.ts";
-import { JOB, type JobTrial } from "./sequence-state.ts";
+import type { Operation } from "../compare.ts";
+import { JOB, type JobSequenceState } from "./sequence-state.ts";
 
-export type JobMove = Move<JobTrial>;
+export type JobOperation = Operation<JobSequenceState>;
 
 /** The fields shared by all requests in one `cron.run` or `once` call. */
 export type Delivery = Omit<BeginAsk, "fence" | "round" | "held" | "ends">;
 
-export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
+export type RunOutcome = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
   Partial<Pick<FinishAsk, "keepForMs">>;
 
 export function claimOf({ id }: Delivery) {
   return { attempt: id, owner: `owner-of-${id}` };
 }
 
-export function acquire(delivery: Delivery, ttlMs: number): JobMove {
+export function acquire(delivery: Delivery, ttlMs: number): JobOperation {
   const name = chooseLockName(delivery.task, delivery.lock);
   return {
     text: `${delivery.id} tries to lock ${name} for ${ttlMs} ms`,
-    async play(trial) {
+    async run(state) {
       // The lock sequences already cover retried acquires.
-      if (trial.fences.has(delivery.id)) return;
-      const reply = await trial.send(({ locks }) =>
+      if (state.fences.has(delivery.id)) return;
+      const reply = await state.send(({ locks }) =>
         locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED, ttlMs }, "try", 0, {}),
       );
-      if (typeof reply === "object" && reply.status === "granted") trial.fences.set(delivery.id, reply.fence);
+      if (typeof reply === "object" && reply.status === "granted") state.fences.set(delivery.id, reply.fence);
     },
   };
 }
@@ -35,94 +35,97 @@ export function acquire(delivery: Delivery, ttlMs: number): JobMove {
 export function withLease(
   delivery: Delivery,
   text: string,
-  send: (trial: JobTrial, fence: number) => Promise<unknown>,
-): JobMove {
+  send: (state: JobSequenceState, fence: number) => Promise<unknown>,
+): JobOperation {
   return {
     text: `${delivery.id} ${text}`,
-    async play(trial) {
-      const fence = trial.fences.get(delivery.id);
-      if (fence) await send(trial, fence);
+    async run(state) {
+      const fence = state.fences.get(delivery.id);
+      if (fence) await send(state, fence);
     },
   };
 }
 
-export function release(delivery: Delivery): JobMove {
+export function release(delivery: Delivery): JobOperation {
   const name = chooseLockName(delivery.task, delivery.lock);
-  return withLease(delivery, "releases its lock", (trial, fence) =>
-    trial.send(async ({ locks }) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
+  return withLease(delivery, "releases its lock", (state, fence) =>
+    state.send(async ({ locks }) => void (await locks.release([{ name, fence }], claimOf(delivery), {}))),
   );
 }
 
-export function begin(delivery: Delivery, round: number, ends: BeginAsk["ends"]): JobMove {
-  return withLease(delivery, `begins round ${round}: ${describe({ ...delivery, ends })}`, (trial, fence) =>
-    trial.send(({ cron }) => cron.begin({ ...delivery, fence, round, held: false, ends }, {})),
+export function begin(delivery: Delivery, round: number, ends: BeginAsk["ends"]): JobOperation {
+  return withLease(
+    delivery,
+    `begins round ${round}: ${formatRequest({ ...delivery, ends })}`,
+    (state, fence) =>
+      state.send(({ cron }) => cron.begin({ ...delivery, fence, round, held: false, ends }, {})),
   );
 }
 
-export function askWithoutLease(delivery: Delivery, held: boolean, ends: BeginAsk["ends"]): JobMove {
+export function beginWithoutLease(delivery: Delivery, held: boolean, ends: BeginAsk["ends"]): JobOperation {
   return {
-    text: `${delivery.id} asks without a lease: ${describe({ ...delivery, held, ends })}`,
-    play: async (trial) =>
-      void (await trial.send(({ cron }) => cron.begin({ ...delivery, fence: 0, round: 1, held, ends }, {}))),
+    text: `${delivery.id} asks without a lease: ${formatRequest({ ...delivery, held, ends })}`,
+    run: async (state) =>
+      void (await state.send(({ cron }) => cron.begin({ ...delivery, fence: 0, round: 1, held, ends }, {}))),
   };
 }
 
-export function finish(delivery: Delivery, round: number, ending: Ending): JobMove {
+export function finish(delivery: Delivery, round: number, outcome: RunOutcome): JobOperation {
   const { task, lockAtMostForMs, keepForMs, host, metadata } = delivery;
-  const ask = { task, round, lockAtMostForMs, keepForMs, host, metadata, ...ending };
-  return withLease(delivery, `finishes: ${describe(ask)}`, (trial, fence) =>
-    trial.send(({ cron }) => cron.finish({ ...ask, fence }, {})),
+  const request = { task, round, lockAtMostForMs, keepForMs, host, metadata, ...outcome };
+  return withLease(delivery, `finishes: ${formatRequest(request)}`, (state, fence) =>
+    state.send(({ cron }) => cron.finish({ ...request, fence }, {})),
   );
 }
 
 /** Reopens an occurrence or deletes a `once` key. */
-export function reset(task: Task, force: boolean): JobMove {
+export function reset(task: Task, force: boolean): JobOperation {
   // Using only two IDs produces duplicate requests.
   const id = force ? "one-call" : "another-call";
   return {
     text:
       "once" in task ? `${id} forgets ${task.once}` : `reopen ${task.occurrence}${force ? " by force" : ""}`,
-    play: async (trial) =>
-      void (await trial.send(async ({ cron }) =>
+    run: async (state) =>
+      void (await state.send(async ({ cron }) =>
         "once" in task ? cron.forget?.({ ...task, id }, {}) : cron.reopen?.({ ...task, force }, {}),
       )),
   };
 }
 
 /** Deletes only this delivery's result. */
-export function forgetResultOf(delivery: Delivery): JobMove {
+export function forgetResultOf(delivery: Delivery): JobOperation {
   const { task, id } = delivery;
-  return withLease(delivery, "has its result forgotten", (trial, fence) =>
-    trial.send(async ({ cron }) => "once" in task && cron.forget?.({ ...task, id, fence }, {})),
+  return withLease(delivery, "has its result forgotten", (state, fence) =>
+    state.send(async ({ cron }) => "once" in task && cron.forget?.({ ...task, id, fence }, {})),
   );
 }
 
-export const removeJob: JobMove = {
+export const removeJob: JobOperation = {
   text: "remove the job",
-  play: async (trial) => void (await trial.send(async ({ cron }) => cron.removeJob?.({ job: JOB }, {}))),
+  run: async (state) => void (await state.send(async ({ cron }) => cron.removeJob?.({ job: JOB }, {}))),
 };
 
-export function listJobs(prefix: string, limit: number): JobMove {
+export function listJobs(prefix: string, limit: number): JobOperation {
   return {
     text: `list the jobs that begin with "${prefix}", with ${limit} runs`,
-    play: async (trial) =>
-      void (await trial.send(({ cron }) => cron.jobs({ prefix, cursor: "0", limit }, {}))),
+    run: async (state) =>
+      void (await state.send(({ cron }) => cron.jobs({ prefix, cursor: "0", limit }, {}))),
   };
 }
 
-export function readHistory(limit: number): JobMove {
+export function readHistory(limit: number): JobOperation {
   return {
     text: `read ${limit} runs`,
-    play: async (trial) => void (await trial.send(({ cron }) => cron.history({ job: JOB, limit }, {}))),
+    run: async (state) => void (await state.send(({ cron }) => cron.history({ job: JOB, limit }, {}))),
   };
 }
 
-export function passTime(ms: number): JobMove {
-  return { text: `${ms} ms pass`, play: (trial) => trial.passTime(ms) };
+export function advanceTime(ms: number): JobOperation {
+  return { text: `${ms} ms pass`, run: (state) => state.advanceTime(ms) };
 }
 
-export function describe(ask: object): string {
-  return JSON.stringify(ask, (name, value) => (value && name !== "id" ? value : undefined)).replaceAll(
+export function formatRequest(request: object): string {
+  return JSON.stringify(request, (name, value) => (value && name !== "id" ? value : undefined)).replaceAll(
     '"',
     "",
   );

@@ -13,41 +13,41 @@ import {
   taskLock,
 } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { CronCommands, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import { names } from "../../../../../packages/sdk/stores/memory/database/names.ts";
-import { histories } from "../../../../../packages/sdk/stores/memory/jobs/history.ts";
-import { jobs } from "../../../../../packages/sdk/stores/memory/jobs/job.ts";
+import { namesTable } from "../../../../../packages/sdk/stores/memory/database/names.ts";
+import { historiesTable } from "../../../../../packages/sdk/stores/memory/jobs/history.ts";
+import { jobsTable } from "../../../../../packages/sdk/stores/memory/jobs/job.ts";
 import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task.ts";
 import { findHolder } from "../../../../../packages/sdk/stores/memory/lock/holders.ts";
 import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
-import { agree, sendToBoth } from "../compare.ts";
+import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableJobReply,
   comparableTasks,
-  forgetOnServer,
+  deleteOnServer,
   JOB_PAUSE_MS,
-  SCHEDULE_SPARE_MS,
+  SCHEDULE_GRACE_MS,
 } from "../differences.ts";
-import { NAMESPACE, type Sides } from "../store-pair.ts";
+import { NAMESPACE, type StorePair } from "../store-pair.ts";
 
 export const JOB = "report";
 
 interface Commands {
   readonly cron: CronCommands;
-  readonly carried: CombinedJobCommands;
+  readonly combined: CombinedJobCommands;
   readonly once: OnceCommands;
   readonly locks: LockCommands;
 }
 
 /** State for one sequence of moves on a job's occurrences or on `once` keys. */
-export class JobTrial {
-  readonly sides: Sides;
+export class JobSequenceState {
+  readonly sides: StorePair;
   readonly tasks: readonly Task[];
   /** The fencing token of each delivery that got its lock. */
   readonly fences = new Map<string, number>();
   /** The attempt number each `once` call started when it acquired its lock. */
   readonly attempts = new Map<string, number>();
 
-  constructor(sides: Sides, tasks: readonly Task[]) {
+  constructor(sides: StorePair, tasks: readonly Task[]) {
     this.sides = sides;
     this.tasks = tasks;
   }
@@ -63,37 +63,37 @@ export class JobTrial {
     const [memory, server] = await sendToBoth(sides, ({ store }) =>
       request({
         cron: storeCommands(store, NAMESPACE),
-        carried: combinedJobCommands(store, NAMESPACE, undefined),
+        combined: combinedJobCommands(store, NAMESPACE, undefined),
         once: onceCommands(store, NAMESPACE, undefined),
         locks: lockCommands(store, NAMESPACE, undefined),
       }),
     );
-    agree("the replies", comparableJobReply(memory), comparableJobReply(server));
-    agree("the notifications", await sides.memory.received(), await sides.server.received());
-    await this.passTime(JOB_PAUSE_MS);
+    assertSame("the replies", comparableJobReply(memory), comparableJobReply(server));
+    assertSame("the notifications", await sides.memory.received(), await sides.server.received());
+    await this.advanceTime(JOB_PAUSE_MS);
     return memory;
   }
 
-  async passTime(ms: number): Promise<void> {
+  async advanceTime(ms: number): Promise<void> {
     const { sides, tasks } = this;
     sides.now += ms;
-    const { until = 0 } = jobs(sides.step()).get(JOB)?.schedule ?? {};
-    if (until <= sides.now) sides.now = Math.max(sides.now, until + SCHEDULE_SPARE_MS);
-    this.#forget();
+    const { until = 0 } = jobsTable(sides.step()).get(JOB)?.schedule ?? {};
+    if (until <= sides.now) sides.now = Math.max(sides.now, until + SCHEDULE_GRACE_MS);
+    this.#deleteExpiredOnServer();
 
-    const look = await sendToBoth(sides, ({ store }) =>
+    const lookups = await sendToBoth(sides, ({ store }) =>
       storeCommands(store, NAMESPACE).look({ tasks, results: true, details: true }, {}),
     );
-    agree("the tasks", comparableTasks(look[0]), comparableTasks(look[1]));
+    assertSame("the tasks", comparableTasks(lookups[0]), comparableTasks(lookups[1]));
     if (tasks.some((task) => "once" in task)) return;
     const history = await sendToBoth(sides, ({ store }) =>
       storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
     );
-    agree("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
+    assertSame("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
   }
 
   /** Whether a lease has ended and its lock, though still in use, no longer tracks it. See `differences.ts`. */
-  isTooLate(name: string, id: string): boolean {
+  isUntrackedRetry(name: string, id: string): boolean {
     const lock = findLock(this.sides.step(), name);
     return lock !== undefined && this.fences.has(id) && !findHolder(lock, id) && !lock.outcomes.has(id);
   }
@@ -101,29 +101,29 @@ export class JobTrial {
   /** Times when the memory store's data expires or changes state. */
   deadlines(): number[] {
     const step = this.sides.step();
-    const job = jobs(step).get(JOB);
+    const job = jobsTable(step).get(JOB);
     const tasks = this.tasks.flatMap((task) => findTask(step, task) ?? []);
-    const ofJob = [
+    const jobDeadlines = [
       job?.start?.until,
       job?.arrival?.until,
       job?.keptUntil,
-      histories(step).get(JOB)?.keptUntil,
+      historiesTable(step).get(JOB)?.keptUntil,
     ];
     return [
       ...tasks.flatMap(({ deadline, keptUntil }) => [deadline, keptUntil]),
-      ...ofJob.map((time = 0) => time),
+      ...jobDeadlines.map((time = 0) => time),
     ];
   }
 
-  #forget(): void {
+  #deleteExpiredOnServer(): void {
     const step = this.sides.step();
     const [record = "", ...history] = jobKeys(NAMESPACE, JOB);
     const locks = [jobLock(JOB), ...this.tasks.map(taskLock)];
-    forgetOnServer(this.sides, [
+    deleteOnServer(this.sides, [
       ...this.tasks.flatMap((task) => (findTask(step, task) ? [] : taskKeys(NAMESPACE, task).slice(0, 1))),
-      ...locks.flatMap((name) => (names(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
-      ...(jobs(step).get(JOB) ? [] : [record, ...listKeys(NAMESPACE)]),
-      ...(histories(step).get(JOB) ? [] : history),
+      ...locks.flatMap((name) => (namesTable(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
+      ...(jobsTable(step).get(JOB) ? [] : [record, ...listKeys(NAMESPACE)]),
+      ...(historiesTable(step).get(JOB) ? [] : history),
     ]);
   }
 }

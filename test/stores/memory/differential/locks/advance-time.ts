@@ -1,51 +1,55 @@
-import { BATCH, findUnclearWaiter, firstLiveWaiter, RESIZE_PAUSE_MS } from "../differences.ts";
-import type { LockMove } from "./operations.ts";
-import { type LockTrial, NAMES } from "./sequence-state.ts";
+import { findAmbiguousWaiter, firstLiveWaiter, MIN_BATCH_SIZE, RESIZE_PAUSE_MS } from "../differences.ts";
+import type { LockOperation } from "./operations.ts";
+import { LOCK_NAMES, type LockSequenceState } from "./sequence-state.ts";
 
 /** Advances the clock. `differences.ts` explains the steps before and after. */
-export function passTime(ms: number): LockMove {
+export function advanceTime(ms: number): LockOperation {
   return {
     text: `${ms} ms pass`,
-    async play(trial) {
-      const then = trial.sides.now + ms;
-      for (const name of NAMES) await cancelUnclearWaiters(trial, name, then);
-      trial.sides.now = then;
-      await trial.compareLocks();
-      for (const name of NAMES) await catchUp(trial, name);
+    async run(state) {
+      const targetTime = state.sides.now + ms;
+      for (const name of LOCK_NAMES) await cancelAmbiguousWaiters(state, name, targetTime);
+      state.sides.now = targetTime;
+      await state.compareLocks();
+      for (const name of LOCK_NAMES) await processExpirations(state, name);
     },
   };
 }
 
-export function withPause(resize: LockMove): LockMove {
+export function withPause(resize: LockOperation): LockOperation {
   return {
     text: `${resize.text}, and ${RESIZE_PAUSE_MS} ms pass`,
-    async play(trial) {
-      await resize.play(trial);
-      await passTime(RESIZE_PAUSE_MS).play(trial);
+    async run(state) {
+      await resize.run(state);
+      await advanceTime(RESIZE_PAUSE_MS).run(state);
     },
   };
 }
 
-async function cancelUnclearWaiters(trial: LockTrial, name: string, then: number): Promise<void> {
+async function cancelAmbiguousWaiters(
+  state: LockSequenceState,
+  name: string,
+  targetTime: number,
+): Promise<void> {
   for (;;) {
-    const lock = trial.lock(name);
-    const waiter = lock && findUnclearWaiter(trial, lock, then);
+    const lock = state.lock(name);
+    const waiter = lock && findAmbiguousWaiter(state, lock, targetTime);
     if (!waiter) return;
-    await trial.send((commands) => commands.takeBack([waiter.target], waiter.claim, waiter.terms, {}));
+    await state.send((commands) => commands.takeBack([waiter.target], waiter.claim, waiter.terms, {}));
   }
 }
 
 /** Processes expirations if the lock has waiters. Without waiters, they go unnoticed until a later move. */
-async function catchUp(trial: LockTrial, name: string): Promise<void> {
-  const lock = trial.lock(name);
-  const waiting = trial.queue(name).length;
-  if (!lock || waiting === 0) return;
-  const hasExpired = lock.holders.some(({ expiresAt }) => expiresAt <= trial.sides.now);
-  const waiter = hasExpired && firstLiveWaiter(trial, lock);
+async function processExpirations(state: LockSequenceState, name: string): Promise<void> {
+  const lock = state.lock(name);
+  const waiterCount = state.queue(name).length;
+  if (!lock || waiterCount === 0) return;
+  const hasExpired = lock.holders.some(({ expiresAt }) => expiresAt <= state.sides.now);
+  const waiter = hasExpired && firstLiveWaiter(state, lock);
   if (waiter) {
     const { target, claim, terms } = waiter;
-    await trial.send((commands) => commands.acquire(target, claim, terms, "wait", 0, {}), terms.nonce);
-  } else if (hasExpired || waiting >= BATCH) {
-    await trial.send((commands) => commands.inspect(name, 100, {}));
+    await state.send((commands) => commands.acquire(target, claim, terms, "wait", 0, {}), terms.nonce);
+  } else if (hasExpired || waiterCount >= MIN_BATCH_SIZE) {
+    await state.send((commands) => commands.inspect(name, 100, {}));
   }
 }

@@ -8,10 +8,10 @@ import {
   type Target,
 } from "../../../../../packages/sdk/core/commands/target.ts";
 import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
-import { drawWeighted } from "../compare.ts";
+import { pickWeighted } from "../compare.ts";
 import type { Attempt } from "./operations.ts";
-import { NAMES } from "./sequence-state.ts";
-import type { DrawnWrite } from "./update.ts";
+import { LOCK_NAMES } from "./sequence-state.ts";
+import type { GeneratedWrite } from "./update.ts";
 
 export const CHANNELS = ["wake:1", "wake:2", "wake:3", "wake:4"];
 
@@ -25,7 +25,7 @@ const TTLS = [
  * Generates random lock requests. Settings vary per sequence because many callers with long leases reach different
  * states than a few callers do.
  */
-export class Callers {
+export class RequestGenerator {
   readonly #random: Random;
   readonly #ttls: readonly number[];
   readonly #permits: number;
@@ -37,13 +37,13 @@ export class Callers {
   }
 
   attempt(id: string, name: string, kind: LockKind): Attempt {
-    const names = kind === "mutex" && this.#random.chance(0.15) ? NAMES : [name];
+    const names = kind === "mutex" && this.#random.chance(0.15) ? LOCK_NAMES : [name];
     const claim = { attempt: id, owner: `owner-of-${id}` };
     return { names, target: this.#target(name, kind), claim, terms: this.#terms(id) };
   }
 
   mode(): AcquireMode {
-    return drawWeighted<AcquireMode>(this.#random, [
+    return pickWeighted<AcquireMode>(this.#random, [
       [30, "wait"],
       [4, "try"],
       [4, "barge"],
@@ -56,12 +56,12 @@ export class Callers {
     return this.#random.pick(this.#ttls);
   }
 
-  resized(name: string): Target {
+  resizeTarget(name: string): Target {
     return { ...this.#target(name, "semaphore"), capacity: this.#random.whole(1, this.#permits + 2) };
   }
 
-  write(value: string): DrawnWrite {
-    const change = this.#random.pick<DrawnWrite["change"]>([
+  write(value: string): GeneratedWrite {
+    const change = this.#random.pick<GeneratedWrite["change"]>([
       { type: "set", value, ttlMs: undefined },
       { type: "set", value, ttlMs: this.ttlMs() },
       { type: "delete" },
@@ -69,7 +69,7 @@ export class Callers {
     return { change, isStale: this.#random.chance(0.25) };
   }
 
-  latchAsk(id: string): LatchAsk {
+  latchRequest(id: string): LatchAsk {
     const random = this.#random;
     const count = random.chance(0.95) ? this.#permits : 7;
     const keepMs = random.pick([1000, 5000, 3_600_000]);
@@ -82,8 +82,14 @@ export class Callers {
     if (kind === "mutex") return mutex(name);
     if (kind === "readwrite") {
       const capacity = READ_WRITE_CAPACITY;
-      const writes = random.chance(1 / (this.#permits + 1));
-      return { name, kind, capacity, weight: writes ? capacity : 1, mode: writes ? "exclusive" : "shared" };
+      const isWriter = random.chance(1 / (this.#permits + 1));
+      return {
+        name,
+        kind,
+        capacity,
+        weight: isWriter ? capacity : 1,
+        mode: isWriter ? "exclusive" : "shared",
+      };
     }
     // During a deployment, callers can disagree on the capacity.
     const capacity = this.#permits + (random.chance(0.1) ? 2 : 0);

@@ -1,12 +1,12 @@
 import type { Random } from "../../../../../packages/dev/testing/random.ts";
 import { latchChannel } from "../../../../../packages/sdk/core/commands/channels.ts";
 import type { LockKind } from "../../../../../packages/sdk/core/commands/target.ts";
-import { drawJump, drawWeighted, type Subject } from "../compare.ts";
-import { passTime, withPause } from "./advance-time.ts";
-import { Callers, CHANNELS } from "./callers.ts";
-import type { Attempt, LockMove } from "./operations.ts";
+import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare.ts";
+import { advanceTime, withPause } from "./advance-time.ts";
+import { CHANNELS, RequestGenerator } from "./callers.ts";
+import type { Attempt, LockOperation } from "./operations.ts";
 import * as moves from "./operations.ts";
-import { LockTrial, NAMES, type RareState } from "./sequence-state.ts";
+import { LOCK_NAMES, LockSequenceState, type RareState } from "./sequence-state.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 type Kind = LockKind | "latch";
@@ -21,133 +21,141 @@ const RARE_STATES: Readonly<Record<Kind, readonly RareState[]>> = {
 };
 
 /** Generates sequences that use one kind of lock, with occasional mismatches. */
-export function locks(kind: Kind): Subject<LockTrial> {
+export function lockSuite(kind: Kind): CommandSuite<LockSequenceState> {
   const unreached = new Set(RARE_STATES[kind]);
   return {
     unreached,
-    async begin(sides) {
-      const trial = new LockTrial(sides, (state) => unreached.delete(state));
+    async begin(pair) {
+      const state = new LockSequenceState(pair, (rareState) => unreached.delete(rareState));
       // The first client's waiters appear dead until its stream opens.
-      for (const channel of [...CHANNELS.slice(1), ...NAMES.map(latchChannel)])
-        await moves.stream(channel, true).play(trial);
-      return trial;
+      for (const channel of [...CHANNELS.slice(1), ...LOCK_NAMES.map(latchChannel)])
+        await moves.setStreamOpen(channel, true).run(state);
+      return state;
     },
-    drawer: (random) => new Drawer(random, kind),
+    createGenerator: (random) => new OperationGenerator(random, kind),
   };
 }
 
 /** An attempt that has already started, and its `acquire` move. */
-interface Arrived extends Attempt {
-  readonly acquire: LockMove;
+interface StartedAttempt extends Attempt {
+  readonly acquire: LockOperation;
 }
 
-class Drawer {
+class OperationGenerator {
   readonly #random: Random;
   readonly #kind: Kind;
-  readonly #callers: Callers;
+  readonly #requests: RequestGenerator;
   readonly #arrivalWeight: number;
   readonly #confirmWeight: number;
-  readonly #arrived = new Map<string, Arrived>();
-  readonly #played: LockMove[] = [];
+  readonly #startedAttempts = new Map<string, StartedAttempt>();
+  readonly #history: LockOperation[] = [];
 
   constructor(random: Random, kind: Kind) {
     this.#random = random;
     this.#kind = kind;
-    this.#callers = new Callers(random);
+    this.#requests = new RequestGenerator(random);
     this.#arrivalWeight = random.pick([8, 15, 40]);
     this.#confirmWeight = random.pick([1, 12]);
   }
 
-  next(trial: LockTrial): LockMove {
+  next(state: LockSequenceState): LockOperation {
     for (;;) {
-      const move = this.#draw(trial, this.#random.chance(0.8) ? "a" : "b");
-      if (!move) continue;
-      this.#played.push(move);
-      return move;
+      const operation = this.#generate(state, this.#random.chance(0.8) ? "a" : "b");
+      if (!operation) continue;
+      this.#history.push(operation);
+      return operation;
     }
   }
 
   /** Returns `undefined` if no caller can make the chosen move. */
-  #draw(trial: LockTrial, name: string): LockMove | undefined {
+  #generate(state: LockSequenceState, name: string): LockOperation | undefined {
     const random = this.#random;
-    const { now } = trial.sides;
-    const { holders = [], waiters = [], closedUntil = 0, keptUntil = 0 } = trial.lock(name) ?? {};
-    const holder = this.#pick(holders.map(({ attempt }) => attempt));
-    const reserved = this.#pick(holders.filter(({ isReserved }) => isReserved).map(({ attempt }) => attempt));
-    const waiter = this.#pick(waiters.map(({ claim }) => claim.attempt));
-    const recent = this.#pick([...this.#arrived.keys()].slice(-10));
-    const actor = this.#mostlyAsOwner(random.pick([holder, holder, holder, recent]));
-    const leaver = random.pick([waiter, waiter, holder, recent]);
+    const { now } = state.sides;
+    const { holders = [], waiters = [], closedUntil = 0, keptUntil = 0 } = state.lock(name) ?? {};
+    const holder = this.#pickAttempt(holders.map(({ attempt }) => attempt));
+    const reserved = this.#pickAttempt(
+      holders.filter(({ isReserved }) => isReserved).map(({ attempt }) => attempt),
+    );
+    const waiter = this.#pickAttempt(waiters.map(({ claim }) => claim.attempt));
+    const recent = this.#pickAttempt([...this.#startedAttempts.keys()].slice(-10));
+    const actor = this.#maybeWithWrongOwner(random.pick([holder, holder, holder, recent]));
+    const attemptToCancel = random.pick([waiter, waiter, holder, recent]);
     const deadlines = [closedUntil, keptUntil, ...holders.map(({ expiresAt }) => expiresAt)];
-    const only = (kind: Kind, weight: number) => (kind === this.#kind ? weight : 0);
+    const weightFor = (kind: Kind, weight: number) => (kind === this.#kind ? weight : 0);
 
     const reservedUntil = holders.find(({ isReserved }) => isReserved)?.expiresAt ?? 0;
 
-    return drawWeighted<() => LockMove | undefined>(random, [
-      [this.#arrivalWeight, () => this.#arrive(name)],
+    return pickWeighted<() => LockOperation | undefined>(random, [
+      [this.#arrivalWeight, () => this.#startAttempt(name)],
       [this.#confirmWeight, () => reserved?.acquire],
       [5, () => waiter?.acquire],
-      [1, () => holder && moves.acquire(asStranger(holder), "try", 0)],
+      [1, () => holder && moves.acquire(withWrongOwner(holder), "try", 0)],
       [12, () => actor && moves.release(actor)],
-      [4, () => actor && moves.extend(actor, this.#callers.ttlMs())],
-      [3, () => leaver && moves.cancel(leaver)],
-      [only("mutex", 1), () => actor && moves.extend(actor, 10, now * 1000 + random.whole(-5, 500))],
-      [only("mutex", 8), () => actor && writeAndRelease(actor, this.#callers.write(this.#newId("value")))],
-      [only("readwrite", 4), () => actor && this.#convert(actor)],
-      [only("semaphore", 1), () => withPause(moves.resize(this.#callers.resized(name), this.#newId("call")))],
+      [4, () => actor && moves.extend(actor, this.#requests.ttlMs())],
+      [3, () => attemptToCancel && moves.cancel(attemptToCancel)],
+      [weightFor("mutex", 1), () => actor && moves.extend(actor, 10, now * 1000 + random.whole(-5, 500))],
+      [
+        weightFor("mutex", 8),
+        () => actor && writeAndRelease(actor, this.#requests.write(this.#newId("value"))),
+      ],
+      [weightFor("readwrite", 4), () => actor && this.#convert(actor)],
+      [
+        weightFor("semaphore", 1),
+        () => withPause(moves.resize(this.#requests.resizeTarget(name), this.#newId("call"))),
+      ],
       [1, () => this.#forceRelease(name, actor)],
-      [3, () => moves.inspect(random.pick([[name], NAMES]), random.pick([1, 100, 100]))],
-      [2, () => moves.stream(random.pick(CHANNELS), random.chance(0.6))],
-      [6, () => this.#played.at(-random.whole(1, 12))],
-      [4, () => (reservedUntil > now ? passTime(reservedUntil - now) : undefined)],
-      [14, () => passTime(drawJump(random, now, deadlines))],
+      [3, () => moves.inspect(random.pick([[name], LOCK_NAMES]), random.pick([1, 100, 100]))],
+      [2, () => moves.setStreamOpen(random.pick(CHANNELS), random.chance(0.6))],
+      [6, () => this.#history.at(-random.whole(1, 12))],
+      [4, () => (reservedUntil > now ? advanceTime(reservedUntil - now) : undefined)],
+      [14, () => advanceTime(pickClockAdvance(random, now, deadlines))],
     ])();
   }
 
-  #arrive(name: string): LockMove {
+  #startAttempt(name: string): LockOperation {
     const random = this.#random;
     const id = this.#newId("attempt");
     const kind = random.chance(0.98) ? this.#kind : random.pick(KINDS);
-    if (kind === "latch") return moves.latch(name, this.#callers.latchAsk(id));
-    const attempt = this.#callers.attempt(id, name, kind);
-    const updates = kind === "mutex" && attempt.names.length === 1 && random.chance(0.3);
-    const acquire = (updates ? acquireAndRead : moves.acquire)(
+    if (kind === "latch") return moves.latch(name, this.#requests.latchRequest(id));
+    const attempt = this.#requests.attempt(id, name, kind);
+    const isUpdate = kind === "mutex" && attempt.names.length === 1 && random.chance(0.3);
+    const acquire = (isUpdate ? acquireAndRead : moves.acquire)(
       attempt,
-      this.#callers.mode(),
+      this.#requests.mode(),
       random.chance(0.1) ? random.whole(1, 4) : 0,
     );
-    this.#arrived.set(id, { ...attempt, acquire });
+    this.#startedAttempts.set(id, { ...attempt, acquire });
     return acquire;
   }
 
-  #convert(attempt: Attempt): LockMove | undefined {
+  #convert(attempt: Attempt): LockOperation | undefined {
     if (attempt.target.kind !== "readwrite") return undefined;
     return moves.convert(attempt, this.#random.pick(["shared", "exclusive"]));
   }
 
-  #forceRelease(name: string, victim: Attempt | undefined): LockMove {
-    const call = this.#newId("call");
-    if (!victim || this.#random.chance(0.4)) return moves.forceRelease(name, call);
-    return moves.forceRelease(name, call, {
-      attempt: victim.claim.attempt,
+  #forceRelease(name: string, target: Attempt | undefined): LockOperation {
+    const callId = this.#newId("call");
+    if (!target || this.#random.chance(0.4)) return moves.forceRelease(name, callId);
+    return moves.forceRelease(name, callId, {
+      attempt: target.claim.attempt,
       by: this.#random.pick(["hash", "token"]),
     });
   }
 
-  #mostlyAsOwner(attempt: Attempt | undefined): Attempt | undefined {
-    return attempt && this.#random.chance(0.05) ? asStranger(attempt) : attempt;
+  #maybeWithWrongOwner(attempt: Attempt | undefined): Attempt | undefined {
+    return attempt && this.#random.chance(0.05) ? withWrongOwner(attempt) : attempt;
   }
 
-  #pick(ids: readonly string[]): Arrived | undefined {
-    return ids.length > 0 ? this.#arrived.get(this.#random.pick(ids)) : undefined;
+  #pickAttempt(ids: readonly string[]): StartedAttempt | undefined {
+    return ids.length > 0 ? this.#startedAttempts.get(this.#random.pick(ids)) : undefined;
   }
 
-  #newId(what: string): string {
-    return `${what}-${String(this.#played.length).padStart(4, "0")}`;
+  #newId(prefix: string): string {
+    return `${prefix}-${String(this.#history.length).padStart(4, "0")}`;
   }
 }
 
 /** Simulates another process that knows the attempt ID but not the owner token. */
-function asStranger(attempt: Attempt): Attempt {
+function withWrongOwner(attempt: Attempt): Attempt {
   return { ...attempt, claim: { ...attempt.claim, owner: "a-stranger" } };
 }

@@ -4,15 +4,15 @@ import type { Target } from "../../../../../packages/sdk/core/commands/target.ts
 import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
 import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";
 import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
-import type { Request } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
-import type { Move } from "../compare.ts";
-import { isTooLate, returnsToEmptyQueue } from "../differences.ts";
-import type { LockTrial } from "./sequence-state.ts";
+import type { LockRequest } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
+import type { Operation } from "../compare.ts";
+import { isUntrackedRetry, returnsToEmptyQueue } from "../differences.ts";
+import type { LockSequenceState } from "./sequence-state.ts";
 
-export type LockMove = Move<LockTrial>;
+export type LockOperation = Operation<LockSequenceState>;
 
 /** An attempt to acquire one lock or multiple mutexes. */
-export interface Attempt extends Request {
+export interface Attempt extends LockRequest {
   readonly names: readonly string[];
 }
 
@@ -21,130 +21,139 @@ export function request(
   text: string,
   names: readonly string[],
   id: string,
-  send: (trial: LockTrial, move: LockMove) => Promise<void>,
-): LockMove {
-  const move: LockMove = {
+  send: (state: LockSequenceState, currentOperation: LockOperation) => Promise<void>,
+): LockOperation {
+  const operation: LockOperation = {
     text,
-    async play(trial) {
-      if (!names.some((name) => isTooLate(trial, name, id))) await send(trial, move);
+    async run(state) {
+      if (!names.some((name) => isUntrackedRetry(state, name, id))) await send(state, operation);
     },
   };
-  return move;
+  return operation;
 }
 
 export function acquireRequest(
   text: string,
   { names, claim }: Attempt,
-  send: (trial: LockTrial) => Promise<void>,
-): LockMove {
-  return request(text, names, claim.attempt, async (trial) => {
-    if (!names.some((name) => returnsToEmptyQueue(trial, name, claim.attempt))) await send(trial);
+  send: (state: LockSequenceState) => Promise<void>,
+): LockOperation {
+  return request(text, names, claim.attempt, async (state) => {
+    if (!names.some((name) => returnsToEmptyQueue(state, name, claim.attempt))) await send(state);
   });
 }
 
-export function acquire(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
+export function acquire(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockOperation {
   const { names, target, claim, terms } = attempt;
   const { kind, weight, capacity } = target;
   const { nonce: _, ...options } = terms;
-  const asked = Object.entries({ ...options, maxWaiters }).flatMap(([name, value]) =>
+  const optionLabels = Object.entries({ ...options, maxWaiters }).flatMap(([name, value]) =>
     value ? [`${name} ${value}`] : [],
   );
-  const what = names.length > 1 ? `all of ${names}` : `${kind} ${names} (${mode}, ${weight} of ${capacity})`;
+  const description =
+    names.length > 1 ? `all of ${names}` : `${kind} ${names} (${mode}, ${weight} of ${capacity})`;
   return acquireRequest(
-    `${claim.attempt} acquires ${what} as ${claim.owner}: ${asked.join(", ")}`,
+    `${claim.attempt} acquires ${description} as ${claim.owner}: ${optionLabels.join(", ")}`,
     attempt,
-    (trial) =>
+    (state) =>
       names.length > 1
-        ? trial.send((commands) => commands.acquireAll(names, claim, terms, {}))
-        : trial.send((commands) => commands.acquire(target, claim, terms, mode, maxWaiters, {}), terms.nonce),
+        ? state.send((commands) => commands.acquireAll(names, claim, terms, {}))
+        : state.send((commands) => commands.acquire(target, claim, terms, mode, maxWaiters, {}), terms.nonce),
   );
 }
 
-export function extend({ names, claim }: Attempt, ttlMs: number, minFence?: number): LockMove {
+export function extend({ names, claim }: Attempt, ttlMs: number, minFence?: number): LockOperation {
   const leases = names.map((name) => ({ name, ...claim, ttlMs, minFence }));
   return request(
     `${claim.attempt} extends for ${ttlMs} ms as ${claim.owner}${minFence ? `, to the token ${minFence}` : ""}`,
     names,
     claim.attempt,
-    (trial) => trial.send((commands) => commands.extend(leases, {})),
+    (state) => state.send((commands) => commands.extend(leases, {})),
   );
 }
 
-export function release({ names, claim }: Attempt): LockMove {
-  return request(`${claim.attempt} releases as ${claim.owner}`, names, claim.attempt, async (trial, move) => {
-    const known = names.map((name) => ({ name, fence: trial.fences.get(`${name} ${claim.attempt}`) ?? 0 }));
-    // Only a holder releases.
-    if (known.some(({ fence }) => fence === 0)) return;
-    const leases = trial.asFirstSent(move, known);
-    await trial.send((commands) => commands.release(leases, claim, {}));
-  });
+export function release({ names, claim }: Attempt): LockOperation {
+  return request(
+    `${claim.attempt} releases as ${claim.owner}`,
+    names,
+    claim.attempt,
+    async (state, operation) => {
+      const knownLeases = names.map((name) => ({
+        name,
+        fence: state.fences.get(`${name} ${claim.attempt}`) ?? 0,
+      }));
+      // Only a holder releases.
+      if (knownLeases.some(({ fence }) => fence === 0)) return;
+      const leases = state.memoizeArgument(operation, knownLeases);
+      await state.send((commands) => commands.release(leases, claim, {}));
+    },
+  );
 }
 
-export function cancel({ names, target, claim, terms }: Attempt): LockMove {
+export function cancel({ names, target, claim, terms }: Attempt): LockOperation {
   const targets = names.map((name) => ({ ...target, name }));
   return request(
     `${claim.attempt} is cancelled for ${target.kind} ${names} as ${claim.owner}`,
     names,
     claim.attempt,
-    (trial) => trial.send((commands) => commands.takeBack(targets, claim, terms, {})),
+    (state) => state.send((commands) => commands.takeBack(targets, claim, terms, {})),
   );
 }
 
-export function convert({ names, target: { name }, claim }: Attempt, mode: LeaseMode): LockMove {
+export function convert({ names, target: { name }, claim }: Attempt, mode: LeaseMode): LockOperation {
   const weight = mode === "shared" ? 1 : READ_WRITE_CAPACITY;
   return request(
     `${claim.attempt} converts to ${mode} as ${claim.owner}`,
     names,
     claim.attempt,
-    async (trial, move) => {
-      const fence = trial.asFirstSent(move, trial.fences.get(`${name} ${claim.attempt}`));
-      if (fence) await trial.send((commands) => commands.convert(name, claim, fence, mode, weight, {}));
+    async (state, operation) => {
+      const fence = state.memoizeArgument(operation, state.fences.get(`${name} ${claim.attempt}`));
+      if (fence) await state.send((commands) => commands.convert(name, claim, fence, mode, weight, {}));
     },
   );
 }
 
-export function resize(target: Target, call: string): LockMove {
-  return request(`${call} resizes ${target.name} to ${target.capacity}`, [target.name], call, (trial) =>
-    trial.send((commands) => commands.resize(target, call, {})),
+export function resize(target: Target, callId: string): LockOperation {
+  return request(`${callId} resizes ${target.name} to ${target.capacity}`, [target.name], callId, (state) =>
+    state.send((commands) => commands.resize(target, callId, {})),
   );
 }
 
 /** Revokes all leases, or just the one that `only` identifies by attempt hash or fencing token. */
 export function forceRelease(
   name: string,
-  call: string,
+  callId: string,
   only?: { attempt: string; by: "hash" | "token" },
-): LockMove {
-  const text = `${call} force-releases ${name}${only ? `: ${only.attempt} by its ${only.by}` : ""}`;
-  return request(text, [name], call, (trial, move) => {
-    const token = String(trial.asFirstSent(move, trial.fences.get(`${name} ${only?.attempt}`) ?? 1));
+): LockOperation {
+  const text = `${callId} force-releases ${name}${only ? `: ${only.attempt} by its ${only.by}` : ""}`;
+  return request(text, [name], callId, (state, operation) => {
+    const token = String(state.memoizeArgument(operation, state.fences.get(`${name} ${only?.attempt}`) ?? 1));
     const holder = only && (only.by === "hash" ? hashAttempt(only.attempt) : token);
-    return trial.send((commands) => commands.forceRelease(name, call, {}, holder));
+    return state.send((commands) => commands.forceRelease(name, callId, {}, holder));
   });
 }
 
-export function inspect(names: readonly string[], limit: number): LockMove {
+export function inspect(names: readonly string[], limit: number): LockOperation {
   const [name = ""] = names;
   return {
     text: `inspect ${names}, at most ${limit}`,
-    play: (trial) =>
-      trial.send((commands) =>
+    run: (state) =>
+      state.send((commands) =>
         names.length > 1 ? commands.inspectAll(names, limit, {}) : commands.inspect(name, limit, {}),
       ),
   };
 }
 
-export function latch(name: string, ask: LatchAsk): LockMove {
+export function latch(name: string, latchRequest: LatchAsk): LockOperation {
   return {
-    text: `latch ${name}: ${JSON.stringify(ask)}`,
-    play: (trial) => trial.send((commands) => commands.latch(name, ask, {})),
+    text: `latch ${name}: ${JSON.stringify(latchRequest)}`,
+    run: (state) => state.send((commands) => commands.latch(name, latchRequest, {})),
   };
 }
 
-export function stream(channel: string, isOpen: boolean): LockMove {
+export function setStreamOpen(channel: string, isOpen: boolean): LockOperation {
   return {
     text: `the stream ${channel} ${isOpen ? "opens" : "closes"}`,
-    async play({ sides }) {
+    async run({ sides }) {
       await sides.memory.listen(channel, isOpen);
       await sides.server.listen(channel, isOpen);
     },

@@ -2,27 +2,27 @@ import { listNamedLocks } from "../../../../../packages/sdk/core/commands/list-l
 import type { StoreCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { hasSubscriber } from "../../../../../packages/sdk/stores/memory/database/database.ts";
-import { names } from "../../../../../packages/sdk/stores/memory/database/names.ts";
+import { namesTable } from "../../../../../packages/sdk/stores/memory/database/names.ts";
 import { findLock, type Lock, type Waiter } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
 import { listQueue } from "../../../../../packages/sdk/stores/memory/lock/queue.ts";
-import { agree, sendToBoth } from "../compare.ts";
+import { assertSame, sendToBoth } from "../compare.ts";
 import {
-  BATCH,
   comparableReply,
   comparableSummary,
+  deleteOnServer,
   finishBatches,
-  forgetOnServer,
   isComparedMessage,
+  MIN_BATCH_SIZE,
 } from "../differences.ts";
-import { NAMESPACE, type Side, type Sides } from "../store-pair.ts";
+import { type ComparedStore, NAMESPACE, type StorePair } from "../store-pair.ts";
 
-export const NAMES = ["a", "b"];
+export const LOCK_NAMES = ["a", "b"];
 
 export type RareState = "a skipped waiter" | "a batch" | "more than 8 holders";
 
 /** State for one sequence of moves on locks and latches. */
-export class LockTrial {
-  readonly sides: Sides;
+export class LockSequenceState {
+  readonly sides: StorePair;
   /** Each granted attempt's latest fencing token, keyed by "name attempt". */
   readonly fences = new Map<string, number>();
   /** Every "name attempt" the memory store has recorded since it last dropped that lock. */
@@ -34,7 +34,7 @@ export class LockTrial {
   readonly #arguments = new Map<object, unknown>();
   readonly #onReached: (state: RareState) => void;
 
-  constructor(sides: Sides, onReached: (state: RareState) => void) {
+  constructor(sides: StorePair, onReached: (state: RareState) => void) {
     this.sides = sides;
     this.#onReached = onReached;
   }
@@ -49,53 +49,55 @@ export class LockTrial {
     return lock ? listQueue(lock) : [];
   }
 
-  /** Returns `given` from the move's first run, so duplicates use the same arguments. */
-  asFirstSent<T>(move: object, given: T): T {
-    if (!this.#arguments.has(move)) this.#arguments.set(move, given);
-    return this.#arguments.get(move) as T;
+  /** Returns `value` from the move's first run, so duplicates use the same arguments. */
+  memoizeArgument<T>(operation: object, value: T): T {
+    if (!this.#arguments.has(operation)) this.#arguments.set(operation, value);
+    return this.#arguments.get(operation) as T;
   }
 
-  /** Sends a request to both stores and compares replies, notifications, and locks. `caller` is a waiter's nonce. */
-  async send(request: (commands: StoreCommands) => Promise<unknown>, caller?: string): Promise<void> {
+  /** Sends a request to both stores and compares replies, notifications, and locks. `callerNonce` is a waiter's nonce. */
+  async send(request: (commands: StoreCommands) => Promise<unknown>, callerNonce?: string): Promise<void> {
     const { sides } = this;
-    const queues = NAMES.map((name) => ({ name, waiters: this.queue(name) }));
+    const queues = LOCK_NAMES.map((name) => ({ name, waiters: this.queue(name) }));
     const [memory, server] = await sendToBoth(sides, ({ store }) =>
       request(lockCommands(store, NAMESPACE, undefined)),
     );
     const batches = queues.filter(
-      ({ name, waiters }) => waiters.filter((one) => !this.queue(name).includes(one)).length >= BATCH,
+      ({ name, waiters }) =>
+        waiters.filter((waiter) => !this.queue(name).includes(waiter)).length >= MIN_BATCH_SIZE,
     );
     if (batches.length > 0) this.#onReached("a batch");
-    else agree("the replies", comparableReply(memory), comparableReply(server));
+    else assertSame("the replies", comparableReply(memory), comparableReply(server));
 
     const {
       status,
       place,
       freeInMs = 0,
     } = Object(server) as { status?: string; place?: number; freeInMs?: number };
-    if (caller && status === "queued" && place === 1) this.#pollsAt.set(caller, sides.now + freeInMs);
+    if (callerNonce && status === "queued" && place === 1)
+      this.#pollsAt.set(callerNonce, sides.now + freeInMs);
     for (const { name, waiters } of batches) await finishBatches(sides, name, waiters.length);
     await this.#compareNotifications(batches.length > 0);
     await this.compareLocks();
-    for (const name of NAMES) this.#compareFirstWaiter(name);
-    for (const name of NAMES) this.#note(name);
+    for (const name of LOCK_NAMES) this.#compareFirstWaiter(name);
+    for (const name of LOCK_NAMES) this.#recordLockState(name);
   }
 
   /** Compares locks by listing them, which has no side effects. */
   async compareLocks(): Promise<void> {
-    for (const name of NAMES) this.#compareKeys(name);
-    const summarize = async ({ store }: Side) =>
-      (await listNamedLocks(store, NAMESPACE, NAMES, {})).map(comparableSummary);
-    agree("the locks", ...(await sendToBoth(this.sides, summarize)));
+    for (const name of LOCK_NAMES) this.#compareKeys(name);
+    const summarize = async ({ store }: ComparedStore) =>
+      (await listNamedLocks(store, NAMESPACE, LOCK_NAMES, {})).map(comparableSummary);
+    assertSame("the locks", ...(await sendToBoth(this.sides, summarize)));
   }
 
   #compareKeys(name: string): void {
     const { call } = this.sides;
     if (!call) return;
     const key = `${NAMESPACE}:{${name}}`;
-    const found = names(this.sides.step()).get(name);
-    agree(`whether ${name} is a latch`, found?.kind === "latch", call("TYPE", key) === "hash");
-    if (!found) forgetOnServer(this.sides, call("KEYS", `${key}*`) as string[]);
+    const entry = namesTable(this.sides.step()).get(name);
+    assertSame(`whether ${name} is a latch`, entry?.kind === "latch", call("TYPE", key) === "hash");
+    if (!entry) deleteOnServer(this.sides, call("KEYS", `${key}*`) as string[]);
   }
 
   async #compareNotifications(inAnyOrder: boolean): Promise<void> {
@@ -104,11 +106,11 @@ export class LockTrial {
       const [, type, nonce = "", freeInMs] = message.split(" ");
       if (type === "first") this.#pollsAt.set(nonce, this.sides.now + Number(freeInMs));
     }
-    const compared = (messages: string[]) =>
+    const comparableMessages = (messages: string[]) =>
       (inAnyOrder ? messages.toSorted() : messages).filter((message) =>
         isComparedMessage(message.split(" ")[1]),
       );
-    agree("the notifications", compared(memory), compared(server));
+    assertSame("the notifications", comparableMessages(memory), comparableMessages(server));
   }
 
   /** Both stores must give the first waiter the same poll time, unless its stream was closed or its poll is due. */
@@ -117,13 +119,13 @@ export class LockTrial {
     if (!first) return;
     const { channel, nonce } = first.terms;
     if (channel === undefined || !hasSubscriber(this.sides.step(), channel)) this.#unreachable.add(nonce);
-    const told = this.#pollsAt.get(nonce);
-    const isDue = told !== undefined && told <= this.sides.now;
+    const serverPollsAt = this.#pollsAt.get(nonce);
+    const isDue = serverPollsAt !== undefined && serverPollsAt <= this.sides.now;
     if (this.#unreachable.has(nonce) || isDue) return;
-    agree(`the times at which ${first.claim.attempt} polls`, first.pollsAt, told);
+    assertSame(`the times at which ${first.claim.attempt} polls`, first.pollsAt, serverPollsAt);
   }
 
-  #note(name: string): void {
+  #recordLockState(name: string): void {
     const lock = this.lock(name);
     if (lock?.waiters.some(({ isSkipped }) => isSkipped)) this.#onReached("a skipped waiter");
     if ((lock?.holders.length ?? 0) > 8) this.#onReached("more than 8 holders");
