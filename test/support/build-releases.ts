@@ -15,6 +15,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { entriesIn, workspaceExports } from "../../scripts/package/entries.ts";
+import { RELEASE_COMMITS, type ReleaseName } from "../releases/commits.ts";
 
 // Rebuilds released versions from Git on demand, to test that their apps and data keep working.
 
@@ -23,19 +24,6 @@ export const RELEASED_LIBRARIES = join(ROOT, "test/releases/interop/libraries/no
 /** Located under the releases' dependencies so imports resolve to them. */
 const CACHE = join(RELEASED_LIBRARIES, ".released");
 const SOURCES = join(ROOT, "node_modules/.released");
-
-/** Release commits, oldest first. Add each new release, and never remove one that may still be in use. */
-const COMMITS = [
-  "b1fa972",
-  "7429ad0",
-  "9f9c896a",
-  "8a7264d5",
-  "a89e7559",
-  "4bda6a2b",
-  "3c334bc0",
-  "319a71ff",
-  "59667d3f",
-];
 
 /** The modules to build for each release, with their old and current import paths. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
@@ -46,10 +34,12 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The testable releases. Empty in a clone without history. */
-export const RELEASES: readonly string[] = COMMITS.filter(isInClone);
-if (RELEASES.length < COMMITS.length)
+export const RELEASES: readonly { name: ReleaseName; commit: string }[] = Object.entries(RELEASE_COMMITS)
+  .map(([name, commit]) => ({ name: name as ReleaseName, commit }))
+  .filter(({ commit }) => isInClone(commit));
+if (RELEASES.length < Object.keys(RELEASE_COMMITS).length)
   console.error(
-    "NOT RUN: tests beside released versions, since this clone has no history. Run `git fetch --unshallow`.",
+    "NOT RUN: tests against released versions, because this clone has no history. Run `git fetch --unshallow`.",
   );
 
 export function isInClone(commit: string): boolean {

@@ -8,12 +8,13 @@ import * as core from "../../packages/sdk/core/index.ts";
 import * as cron from "../../packages/sdk/cron/index.ts";
 import * as middleware from "../../packages/sdk/http/hono/index.ts";
 import * as hono from "../../packages/service/server/index.ts";
+import type { ReleaseName } from "../releases/commits.ts";
 import { RELEASES, releaseFolder } from "./build-releases.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
 
 /** One version's packages, as an app imports them. */
 export interface Version {
-  readonly name: string;
+  readonly name: ReleaseName | "current";
   readonly core: typeof core & typeof commands;
   readonly cron: typeof cron;
   readonly client: typeof client & typeof clientCron;
@@ -29,7 +30,7 @@ export const current: Version = {
 };
 
 /**
- * 7429ad0 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it would
+ * Prerelease 2 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it would
  * on Redis and Valkey.
  */
 function withoutKeyLocking(released: Version["core"]): Version["core"] {
@@ -41,11 +42,11 @@ function withoutKeyLocking(released: Version["core"]): Version["core"] {
 }
 
 export const releases: readonly Version[] = await Promise.all(
-  RELEASES.map(async (name) => {
-    const folder = await releaseFolder(name);
+  RELEASES.map(async ({ name, commit }) => {
+    const folder = await releaseFolder(commit);
     const load = (part: string) => import(pathToFileURL(join(folder, `${part}.js`)).href);
     const [core, cron, client, hono] = await Promise.all(["core", "cron", "client", "hono"].map(load));
-    return { name, core: name === "7429ad0" ? withoutKeyLocking(core) : core, cron, client, hono };
+    return { name, core: name === "prerelease 2" ? withoutKeyLocking(core) : core, cron, client, hono };
   }),
 );
 

@@ -1,4 +1,4 @@
-// Only needed when the app also contains build b1fa972 or 7429ad0, whose error classes have no `kind`.
+// Only needed when the app also contains prerelease 1 or 2, whose error classes have no `kind`.
 
 /** Detects errors from those builds, where `name` serves as the kind. */
 export const isLegacyError = (value: { readonly name?: unknown; readonly code?: unknown }): boolean =>

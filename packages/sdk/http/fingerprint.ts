@@ -28,7 +28,7 @@ export async function fingerprintsOf(
     value && headers[i] === "content-type" ? normalizeContentType(value) : value,
   );
   const canonical = normalized.every((value, i) => value === values[i]) ? exact : await hash(normalized);
-  // Legacy: b1fa972 compared forms by their bytes, and may have stored the response.
+  // Legacy: prerelease 1 compared forms by their bytes, and may have stored the response.
   return { exact: fields && bytes.length > 0 ? [exact, await hashBytes(values)] : [exact], canonical };
 }
 

@@ -1,7 +1,7 @@
 import type { Fingerprints } from "./fingerprint.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
-// Handles responses stored by build 9f9c896a. In that build, a key kept the fingerprint of a rejected request even
+// Handles responses stored by prerelease 3. In that release, a key kept the fingerprint of a rejected request even
 // after another request reused the key. The second request's fingerprint went in the stored response, as `request`.
 
 type LegacyResponse = StoredResponse & { readonly request?: string };

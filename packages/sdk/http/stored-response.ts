@@ -9,7 +9,7 @@ import type { RequestHead } from "./request.ts";
  * A stored response, or the reason it wasn't stored.
  *
  * If you add a format that older versions must not replay, give it a `version` greater than 1. Also set `notKept`,
- * because build b1fa972 doesn't check `version`.
+ * because prerelease 1 doesn't check `version`.
  */
 export type StoredResponse = {
   readonly status: number;

@@ -44,8 +44,8 @@ function pagesOf(commit: string) {
 /** Each page runs on an empty database, so rerunning identical examples from later releases adds nothing. */
 function changedPagesOfReleases() {
   const seen = new Set<string>();
-  return RELEASES.map((commit) => ({
-    commit,
+  return RELEASES.map(({ name, commit }) => ({
+    name,
     pages: pagesOf(commit).filter(({ snippets }) => {
       const examples = JSON.stringify(snippets.map(({ language, code, note }) => [language, code, note]));
       const isNew = !seen.has(examples);
@@ -79,7 +79,7 @@ it("the documentation examples of every release type-check against the current p
   );
 });
 
-describe.each(releases)("release $commit", ({ pages }) => {
+describe.each(releases)("$name", ({ pages }) => {
   describe.each(pages)("$page", ({ snippets }) => {
     beforeAll(async () => {
       await reader.command("FLUSHALL");

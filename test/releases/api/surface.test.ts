@@ -49,7 +49,7 @@ it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])
   },
 );
 
-describe.each(RELEASES)("backward compatibility with release %s", { timeout: 180_000 }, (commit) => {
+describe.each(RELEASES)("backward compatibility with $name", { timeout: 180_000 }, ({ commit }) => {
   describe("imports", () => {
     let imports: Awaited<ReturnType<typeof compareImports>>;
     beforeAll(async () => {

@@ -4,22 +4,18 @@ import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { writeScripts } from "../../../scripts/lua/generate.ts";
 import { isInClone } from "../../support/build-releases.ts";
+import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
 
-// `npm test -- versions last-release [COMMIT [PATH…]]` runs the last release's tests of public behavior against the
+// `npm test -- versions last-release [RELEASE [PATH…]]` runs the last release's tests of public behavior against the
 // current code. This catches changes that pass every other group because they also rewrote a test's expectations.
-
-/**
- * The commit whose tests run by default: the last release, or the end of a later series that only reworded messages and
- * renamed internals. See docs/maintainers/testing.md before you move it.
- */
-const BASELINE = "59667d3f";
 
 /** Well below any release's test count. A lower count means tests were skipped or not found. */
 const MIN_PASSED = 1000;
 
-const [commit = BASELINE, ...paths] = process.argv.slice(2);
+const [release = BASELINE, ...paths] = process.argv.slice(2);
+const commit = RELEASE_COMMITS[release as ReleaseName] ?? release;
 if (!isInClone(commit))
   throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
 const isWholeCheck = commit === BASELINE && paths.length === 0;

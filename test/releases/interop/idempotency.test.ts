@@ -27,7 +27,7 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
     },
   );
 
-  it.each(releases.filter(({ name }) => name.includes("9f9c896")))(
+  it.each(releases.filter(({ name }) => name === "prerelease 3"))(
     "returns 422 for a request that release $name rejected, if a different request has since used its key",
     async (release) => {
       const headers = { authorization: "Bearer ann", "idempotency-key": f.name() };

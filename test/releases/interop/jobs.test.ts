@@ -162,7 +162,9 @@ whereVersionsContend("concurrent deliveries to a released version and the curren
         ]);
         // The first release rejects a lock record that a later version has written, for example while waiting.
         const allowRefusal = (error: unknown) => expect(isRefusal(error), String(error)).toBe(true);
-        return version.name === "b1fa972" ? deliveries.map((one) => one.catch(allowRefusal)) : deliveries;
+        return version.name === "prerelease 1"
+          ? deliveries.map((one) => one.catch(allowRefusal))
+          : deliveries;
       }),
     );
     expect([...runs.values()]).toEqual(Array(2 * occurrences.length).fill(1));

@@ -76,7 +76,7 @@ whereVersionsMeet("a mutex shared between two Holdfast versions", (f, { first, s
   });
 
   // The first release only looks for cancellations where it stores its own.
-  if (second.name !== "b1fa972")
+  if (second.name !== "prerelease 1")
     it("acquire rejects an attemptId that the other version canceled", async () => {
       const name = f.name();
       const [before, after] = [locksOf(first, f), locksOf(second, f)];

@@ -2,9 +2,14 @@ import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
 import { delayed } from "../../once/clients.ts";
 import { gate } from "../../support/event-order.ts";
-import { storeOf, whereVersionsContend } from "../../support/mixed-versions.ts";
+import { storeOf, type Version, whereVersionsContend } from "../../support/mixed-versions.ts";
 
-const WITHOUT_LONG_RESULTS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5"];
+const WITHOUT_LONG_RESULTS: readonly Version["name"][] = [
+  "prerelease 1",
+  "prerelease 2",
+  "prerelease 3",
+  "prerelease 4",
+];
 
 async function readable(answer: { readonly result?: unknown; readonly resultDropped?: unknown }) {
   const { result } = answer;

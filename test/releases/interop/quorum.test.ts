@@ -76,7 +76,7 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
   it.each(releases)(
     "the lock has one holder at a time while release $name and the current version compete",
     async (release) => {
-      const namespace = `contended-${release.name}`;
+      const namespace = `contended-${release.name}`.replaceAll(" ", "-");
       await release.core.foundQuorum(storesOf(release, f), { namespace, nodeTimeoutMs: 10_000 });
       const [, leases] = await contend({
         versions: [release, current],

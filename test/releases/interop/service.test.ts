@@ -91,7 +91,7 @@ onRealEngine("the lock service with data written by another Holdfast version", (
     });
 
     it("adds to the Prometheus counters that the other version started", async () => {
-      const namespace = `metrics-${first.name}-${second.name}`;
+      const namespace = `metrics-${first.name}-${second.name}`.replaceAll(" ", "-");
       const [before, after] = [serviceOf(first, { namespace }), serviceOf(second, { namespace })];
       const grants = async (service: Caller) => {
         const text = (await service.call("GET", "/metrics")).json as string;

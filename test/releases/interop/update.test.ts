@@ -5,8 +5,8 @@ import { current, locksOf, releases } from "../../support/mixed-versions.ts";
 const increment = (value: string | null) => String(Number(value) + 1);
 
 /** This release verifies writes using the lock record's list of released leases, and marks failed writes there. */
-const WITH_NOTES = "a89e7559";
-const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === WITH_NOTES));
+const FIRST_WITH_WRITE_NOTES = "prerelease 5";
+const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === FIRST_WITH_WRITE_NOTES));
 
 onEveryEngine("locks.update shared between a released version and the current version", (f) => {
   describe.each(sinceNotes)("$name", (release) => {
@@ -15,7 +15,7 @@ onEveryEngine("locks.update shared between a released version and the current ve
       const [before, after] = [locksOf(release, f), locksOf(current, f)];
       const overtaken = () => f.gateway.command("SET", key, "0").then(() => "lost");
       await expect(before.update(key, overtaken)).rejects.toMatchObject({ code: "conflict" });
-      if (release.name === WITH_NOTES)
+      if (release.name === FIRST_WITH_WRITE_NOTES)
         expect(await f.gateway.command("GET", `holdfast:{${key}}`)).toContain("+conflict:");
 
       expect(await after.update(key, increment)).toBe("1");

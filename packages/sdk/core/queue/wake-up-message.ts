@@ -29,7 +29,7 @@ export function decodeWakeUp(message: string): {
   readonly wakeUp: WakeUp | undefined;
 } {
   const [type, nonceField = "", ...fields] = message.split(" ");
-  // Legacy: b1fa972 appends "~" and other queue entry fields to the nonce.
+  // Legacy: prerelease 1 appends "~" and other queue entry fields to the nonce.
   const [nonce = ""] = nonceField.split("~");
   if (type === "granted") return { nonce, wakeUp: decodeReservation(fields) };
   if (type === "first") {

@@ -44,7 +44,7 @@ export {
 /** @deprecated Import it from `holdfast/store`. */
 export interface TryFailure<T = never> extends Failure<T> {
   /** Explains the failure in the error message. */
-  // biome-ignore lint/suspicious/noExplicitAny: b1fa972 required the field and later builds did not, and code written for either must compile.
+  // biome-ignore lint/suspicious/noExplicitAny: prerelease 1 required the field and later builds did not, and code written for either must compile.
   readonly text?: any;
 }
 

@@ -3,7 +3,7 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { jobPattern, parseJobKey } from "../../runs/commands/keys.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
 
-// Version b1fa972 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
+// Prerelease 1 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
 
 /** A page scans at most 10,000 keys, which limits its cost. */
 const SCANS_PER_PAGE = 10;

@@ -5,14 +5,14 @@ import type { Context } from "../../runs/context.ts";
 import { readTaskRecord } from "../status/history.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
-/** Durable Objects up to build 4bda6a2b reject the combined lock and job commands with this message. */
+/** Durable Objects up to prerelease 6 reject the combined lock and job commands with this message. */
 export function isUnsupportedCommand(error: unknown): boolean {
   return hasCode(error, "refused") && error.message.includes("which its Durable Object does not understand");
 }
 
 /**
  * Returns this delivery's result if the occurrence is running or succeeded under the name used by builds up to
- * 9f9c896a. `schedule/legacy.ts` computes that name.
+ * prerelease 3. `schedule/legacy.ts` computes that name.
  */
 export async function findLegacyResult(
   context: Context,

@@ -102,7 +102,7 @@ function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation
       scheduledAt: occurrence.scheduledAt ?? null,
       schedule: schedule?.text ?? null,
       timeZone: schedule?.timeZone ?? null,
-      // Legacy: omit this field unless it's set, because services up to 9f9c896a reject unknown fields.
+      // Legacy: omit this field unless it's set, because services up to prerelease 3 reject unknown fields.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
       metadata: input.metadata ?? null,
       fingerprint,

@@ -2,10 +2,10 @@ import type { JobTask } from "./occurrence.ts";
 
 // Computes the names that earlier builds stored runs under. A success under one of those names still counts.
 //
-// - b1fa972 treated `nightly ` and `nightly` as different jobs, and `+0100` and `+01:00` as different occurrences.
-// - Builds up to 9f9c896a kept the seconds that a scheduler added to a time.
+// - Prerelease 1 treated `nightly ` and `nightly` as different jobs, and `+0100` and `+01:00` as different occurrences.
+// - Prerelease 3 and earlier kept the seconds that a scheduler added to a time.
 
-/** The only format that b1fa972 recognized as a time. It treated all others as IDs. */
+/** The only format that prerelease 1 recognized as a time. It treated all others as IDs. */
 const LEGACY_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
 /**

@@ -16,7 +16,7 @@ export async function readHistory(
   const { limit = 50 } = checkKnown(options, ["limit"], "history option");
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
-  // Legacy: b1fa972 may have stored the job under its unnormalized name.
+  // Legacy: prerelease 1 may have stored the job under its unnormalized name.
   const records =
     runs.length > 0 || job === name ? runs : (await commands.history({ job: name, limit }, {})).runs;
   return records.slice(0, limit);

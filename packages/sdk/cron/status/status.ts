@@ -98,7 +98,7 @@ function findFirstUncoveredTime(
 /** Returns the time through which successful runs cover the schedule, if any. */
 function findCoveredUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // Legacy: builds up to 9f9c896a record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
+  // Legacy: prerelease 3 and earlier record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
   // history entries have the scheduled time, so rely on those as far back as they go.
   const recordedUntil =
     succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
@@ -112,7 +112,7 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;
   if (isRecorded && lastError) return lastError;
   // Also search the history, because the job record can miss failures. A crash isn't recorded there until the next run
-  // starts under the job's lock, and legacy b1fa972 recorded no failures there.
+  // starts under the job's lock, and prerelease 1 recorded no failures there.
   const endedRuns = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = endedRuns.filter((run, i) => {
     // The time of a crash is unknown, so the crash counts as resolved only if a run that started later succeeded.

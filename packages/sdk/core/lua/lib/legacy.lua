@@ -1,4 +1,4 @@
--- Compatibility with legacy clients (build b1fa972). This version must be able to read all of their data,
+-- Compatibility with legacy clients (prerelease 1). This version must be able to read all of their data,
 -- and running both versions together must never result in two holders.
 --
 -- record.lua calls the encode and decode functions with:

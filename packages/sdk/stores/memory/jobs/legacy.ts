@@ -5,7 +5,7 @@ import { DAY_MS } from "../../../runs/validate.ts";
 const DAILY_SCHEDULE_PATTERN = /^(\S+ ){2,3}\* \* \*$/;
 
 /**
- * Returns how long to keep a job in the job list if the request has no `listedMs`. Workers built from commit 4bda6a2b
+ * Returns how long to keep a job in the job list if the request has no `listedMs`. Workers built from prerelease 6
  * don't send that field.
  *
  * An unscheduled job is listed for a week. A scheduled job is listed until 90 days after its next run. The Durable

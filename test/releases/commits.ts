@@ -1,0 +1,20 @@
+/** Each release's commit, oldest first. Add each new release, and never remove one that may still be in use. */
+export const RELEASE_COMMITS = {
+  "prerelease 1": "b1fa972",
+  "prerelease 2": "7429ad0",
+  "prerelease 3": "9f9c896a",
+  "prerelease 4": "8a7264d5",
+  "prerelease 5": "a89e7559",
+  "prerelease 6": "4bda6a2b",
+  "prerelease 7": "3c334bc0",
+  "prerelease 8": "319a71ff",
+  "prerelease 9": "59667d3f",
+} as const;
+
+export type ReleaseName = keyof typeof RELEASE_COMMITS;
+
+/**
+ * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
+ * messages and renamed internals. See docs/maintainers/testing.md before you move it.
+ */
+export const BASELINE: string = RELEASE_COMMITS["prerelease 9"];
