@@ -1,5 +1,5 @@
 import luaparse, { type Expression, type Node, type Statement } from "luaparse";
-import { rangeOf } from "./names.ts";
+import { rangeOf } from "./resolve-names.ts";
 
 // A form is a Lua table that lists the fields of a delimited string. Using a form as written has two costs:
 // `Form.decode` and `Form.encode` (lib/delimited.lua) loop over its fields, and a script rebuilds the table on every run. To

@@ -1,5 +1,5 @@
-import { type Reference, shortName } from "./names.ts";
 import { type LuaToken, parse, type Statement } from "./parse.ts";
+import { type Reference, shortName } from "./resolve-names.ts";
 import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
 
 // Redis has no `require`, and it redefines a script's functions on every run. The linker therefore includes only the

@@ -1,6 +1,6 @@
 import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse";
 import { expandForms } from "./delimited.ts";
-import { type Reference, rangeOf, requiredModuleOf, resolveNames } from "./names.ts";
+import { type Reference, rangeOf, requiredModuleOf, resolveNames } from "./resolve-names.ts";
 
 /** A token without surrounding whitespace. Locals already have their short names. */
 export interface LuaToken {

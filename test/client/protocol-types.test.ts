@@ -1,5 +1,5 @@
 import { expectTypeOf, it } from "vitest";
-import type * as Client from "../../packages/sdk/client/transport/bodies.ts";
+import type * as Client from "../../packages/sdk/client/transport/protocol-types.ts";
 import type * as Service from "../../packages/service/protocol/index.ts";
 
 // `pnpm typecheck` checks these assertions.

@@ -10,7 +10,7 @@ import {
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { namedLockCalls } from "../properties/calls.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { restOptions } from "./waiting/queue.ts";
+import { restOptions } from "./waiting/support.ts";
 
 onEveryEngine("locks.close()", (f) => {
   const inspect = (name: string) => f.client().locks.inspect(name);

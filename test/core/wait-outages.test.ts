@@ -6,7 +6,7 @@ import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ALWAYS, sleep } from "./fail-open/support.ts";
-import { createHeldLock, polling, untilWaiting } from "./waiting/queue.ts";
+import { createHeldLock, polling, untilWaiting } from "./waiting/support.ts";
 
 type Wait = (locks: Locks, name: string) => Promise<unknown>;
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { parseDefaults } from "../../packages/sdk/core/lease/options.ts";
-import { TRIGGER_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease.ts";
+import { TRIGGER_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease-limits.ts";
 import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery.ts";
 import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route.ts";
 import { checkOptions } from "../../packages/sdk/http/options.ts";

@@ -10,7 +10,7 @@ import {
   type Locks,
   restStore,
 } from "../../packages/sdk/core/index.ts";
-import { eventually } from "../core/waiting/queue.ts";
+import { eventually } from "../core/waiting/support.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { keysOf } from "../support/keys.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { createHeldLock, readState } from "../core/waiting/queue.ts";
+import { createHeldLock, readState } from "../core/waiting/support.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordExpiresAt } from "../support/server-state.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
-import { eventually, readState, scriptRequests } from "../core/waiting/queue.ts";
+import { eventually, readState, scriptRequests } from "../core/waiting/support.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { matchesLock } from "../support/keys.ts";

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, WAIT_OPTIONS } from "../core/waiting/queue.ts";
+import { eventually, WAIT_OPTIONS } from "../core/waiting/support.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { enqueue, eventually, readState } from "../core/waiting/queue.ts";
+import { enqueue, eventually, readState } from "../core/waiting/support.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordKey } from "../support/server-state.ts";
 

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/queue.ts";
+import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/support.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 

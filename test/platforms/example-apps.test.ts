@@ -4,7 +4,14 @@ import { realRedis, startRedisServer } from "../../packages/dev/testing/node/ind
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
-import { type App, examplePath, lambdaFunction, type Payments, startApp, startPayments } from "./site.ts";
+import {
+  type App,
+  examplePath,
+  lambdaFunction,
+  type Payments,
+  startApp,
+  startPayments,
+} from "./example-harness.ts";
 
 // Runs each built app in examples/ on its platform, as shown in docs/start/platforms/.
 

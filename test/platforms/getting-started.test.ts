@@ -8,7 +8,7 @@ import { writePageModules } from "../docs/page-modules.ts";
 import { bundleApp } from "../support/bundle.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
-import { examplePath } from "./site.ts";
+import { examplePath } from "./example-harness.ts";
 
 // Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/fault-injection covers Node.
 

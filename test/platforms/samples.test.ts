@@ -9,7 +9,7 @@ import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-rec
 import { mockEnvironment } from "../docs/fault-injection/platforms.ts";
 import { Shutdown } from "../docs/fault-injection/shutdown.ts";
 import { gate } from "../support/event-order.ts";
-import { examplePath } from "./site.ts";
+import { examplePath } from "./example-harness.ts";
 
 // Failure paths that are specific to one sample. test/docs/fault-injection has the ones that all samples share.
 

@@ -6,7 +6,7 @@ import {
   type Lock as FencedLock,
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/queue.ts";
+import { WAIT_OPTIONS } from "../core/waiting/support.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { hold, isFree, queryModes, requestLock } from "./requests.ts";
 

@@ -1,4 +1,4 @@
-import { fencesOf } from "./properties.ts";
+import { fencesOf } from "./invariants.ts";
 import { ENDED, NONE, type State } from "./state.ts";
 
 const NODE_PERMUTATIONS = [

@@ -1,5 +1,5 @@
 import type { Rules } from "./configurations.ts";
-import { fencesAbove, fencesOf, minProposal, newestProposal } from "./properties.ts";
+import { fencesAbove, fencesOf, minProposal, newestProposal } from "./invariants.ts";
 import {
   COLLECTING_VOTES,
   cloneState,

@@ -1,6 +1,6 @@
 import type { Rules } from "./configurations.ts";
 import { encode } from "./encode.ts";
-import { findViolation, type Invariant } from "./properties.ts";
+import { findViolation, type Invariant } from "./invariants.ts";
 import { ENDED, initialState, type State, tryOf, wasGranted } from "./state.ts";
 import { visitSuccessors } from "./successors.ts";
 import type { Transition } from "./transition.ts";

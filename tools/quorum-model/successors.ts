@@ -1,4 +1,5 @@
 import { NODE_COUNT, type Rules } from "./configurations.ts";
+import { proposalAboveAll } from "./invariants.ts";
 import { visitReadmissionSteps } from "./node-readmission.ts";
 import {
   expire,
@@ -8,7 +9,6 @@ import {
   writeBack,
   writeBackForEndedTry,
 } from "./node-transitions.ts";
-import { proposalAboveAll } from "./properties.ts";
 import {
   COLLECTING_VOTES,
   cloneState,

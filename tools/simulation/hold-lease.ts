@@ -1,6 +1,6 @@
 import type { Operation } from "../../packages/dev/testing/history/index.ts";
 import { type Caller, sleep } from "./caller.ts";
-import { classifyError, ignoreFaultErrors } from "./outcomes.ts";
+import { classifyError, ignoreFaultErrors } from "./classify-error.ts";
 import type { HeldLease, LockRequest } from "./primitives.ts";
 
 export interface HoldContext {

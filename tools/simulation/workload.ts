@@ -2,8 +2,8 @@ import type { Invoked, Operation } from "../../packages/dev/testing/history/inde
 import type { AcquireOptions, HoldfastError } from "../../packages/sdk/core/index.ts";
 import { handOver, restartClient } from "./adopt.ts";
 import { type Caller, sleep } from "./caller.ts";
+import { ABORT_REASON, classifyError } from "./classify-error.ts";
 import { type HoldContext, holdLease, release } from "./hold-lease.ts";
-import { ABORT_REASON, classifyError } from "./outcomes.ts";
 import type { AcquireMethod, HeldLease, LockRequest } from "./primitives.ts";
 import { generateOptions } from "./scenarios.ts";
 

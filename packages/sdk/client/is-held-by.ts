@@ -3,7 +3,7 @@ import { checkName } from "../core/names.ts";
 import { checkKnown } from "../core/validate.ts";
 import type { Client } from "./client.ts";
 import { clientInternals } from "./internals.ts";
-import type { InspectionBody } from "./transport/bodies.ts";
+import type { InspectionBody } from "./transport/protocol-types.ts";
 import { lockPath } from "./transport/requests.ts";
 
 /** The holder that `isHeldBy` checks for. */

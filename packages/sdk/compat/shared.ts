@@ -4,9 +4,9 @@ import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
 import type { Lease } from "../core/lease/lease.ts";
 import { WaitOutageError } from "../core/queue/outage-detector.ts";
-import { wrongClient } from "../core/store/adapters.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
+import { wrongClient } from "../core/store/wrong-client.ts";
 
 /** A database's REST endpoint, as shown by Upstash. */
 export interface RestEndpoint {

@@ -1,10 +1,10 @@
 import { randomToken } from "../core/commands/target.ts";
 import { invalid } from "../core/errors.ts";
 import { MIN_TTL_MS } from "../core/limits.ts";
-import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
+import { checkKeepsValues } from "../core/store/wrong-client.ts";
 import { checkKnown, checkMs, checkSignal } from "../core/validate.ts";
 import { warnOnce } from "../core/warn.ts";
 import { findMissingValues } from "../once/missing-value.ts";

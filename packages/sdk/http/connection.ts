@@ -1,6 +1,6 @@
 import { invalid } from "../core/errors.ts";
-import { wrongClient } from "../core/store/adapters.ts";
 import type { Store } from "../core/store/store.ts";
+import { wrongClient } from "../core/store/wrong-client.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;
 

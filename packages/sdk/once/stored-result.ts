@@ -3,7 +3,7 @@ import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult, encodeResult, type StoredResult, unstorableResult } from "../runs/results/result.ts";
 import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
 import type { SucceededReply } from "./commands/once-commands.ts";
-import { copyResponse } from "./response.ts";
+import { copyResponse } from "./copy-response.ts";
 
 // Legacy builds may run alongside this one, so results use the legacy format when possible. A result that needs newer
 // types is stored with `remembered: false`. Legacy builds then treat it as dropped instead of returning those types as

@@ -1,5 +1,5 @@
 import type { RunInBackground } from "../core/background.ts";
-import { CloseController } from "../core/calls/closing.ts";
+import { CloseController } from "../core/calls/close-controller.ts";
 import { closeDeadline, endLeases, waitWhile } from "../core/calls/shutdown.ts";
 import type { Clock } from "../core/clock.ts";
 import { HoldfastError } from "../core/errors.ts";

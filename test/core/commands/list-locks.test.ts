@@ -11,7 +11,7 @@ import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { readAllPages } from "../../support/pagination.ts";
 import { serverMicros } from "../../support/server-state.ts";
-import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/queue.ts";
+import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/support.ts";
 
 let namespaces = 0;
 

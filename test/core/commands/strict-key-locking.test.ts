@@ -7,7 +7,7 @@ import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { listPages, readAllPages } from "../../support/pagination.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { eventually } from "../waiting/queue.ts";
+import { eventually } from "../waiting/support.ts";
 
 // Tests a database that restricts scripts to their declared keys, so they can't scan or read keys they discover.
 

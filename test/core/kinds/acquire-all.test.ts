@@ -11,7 +11,7 @@ import {
   readState,
   scriptRequests,
   untilWaiting,
-} from "../waiting/queue.ts";
+} from "../waiting/support.ts";
 
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;

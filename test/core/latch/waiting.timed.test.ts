@@ -7,7 +7,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { recordKey } from "../../support/server-state.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { clockWithoutPolling } from "../../support/usage-errors.ts";
-import { eventually, polling } from "../waiting/queue.ts";
+import { eventually, polling } from "../waiting/support.ts";
 
 onEveryEngine("latch: waiting", (f) => {
   it("times out after waitMs, with the remaining count in the error", async () => {

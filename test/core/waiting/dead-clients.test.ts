@@ -4,7 +4,7 @@ import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { serverMicros } from "../../support/server-state.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./queue.ts";
+import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./support.ts";
 
 const CLAIM_MS = 600 + STALL_MS;
 /** How late a poll can be on a busy machine. An extra claim window would add CLAIM_MS. */

@@ -10,7 +10,7 @@ import {
   readState,
   scriptRequests,
   wakeUpAddress,
-} from "./queue.ts";
+} from "./support.ts";
 
 const CLAIM_MS = 300 + 2 * STALL_MS;
 

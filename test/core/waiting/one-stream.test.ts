@@ -13,7 +13,7 @@ import {
   subscriptions,
   untilWaiting,
   wakeUpAddress,
-} from "./queue.ts";
+} from "./support.ts";
 
 onEveryEngine("a client's notification stream", (fixture) => {
   const listeners = async (channel: string) =>

@@ -11,7 +11,7 @@ import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { DAY_MS } from "../../../packages/sdk/core/limits.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { examplePath, lambdaFunction, startApp } from "../../platforms/site.ts";
+import { examplePath, lambdaFunction, startApp } from "../../platforms/example-harness.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";

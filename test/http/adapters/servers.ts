@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type App, startApp } from "../../platforms/site.ts";
+import { type App, startApp } from "../../platforms/example-harness.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";

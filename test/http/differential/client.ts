@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { type RunningServer, serve } from "../../support/serve.ts";
 import type { Plan } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 export const SECRET = "0123456789abcdef";
 

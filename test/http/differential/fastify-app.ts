@@ -6,7 +6,7 @@ import { createGzip } from "node:zlib";
 import { type FastifyReply, type FastifyRequest, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
 import { errorStatusOf } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 const scenarioOf = ({ headers }: FastifyRequest) => ScenarioState.of(headers["x-scene"]);
 

@@ -6,7 +6,7 @@ import { Hono, type MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
 import { errorStatusOf } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 export type Fetch = (request: Request) => Promise<Response>;
 

@@ -21,7 +21,7 @@ import { expressApp } from "./express-app.ts";
 import { fastifyApp } from "./fastify-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.
 

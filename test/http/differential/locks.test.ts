@@ -15,7 +15,7 @@ import {
 } from "./client.ts";
 import { fetchApp, type Wrappers } from "./fetch-app.ts";
 import { plans } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 // Each generated handler must respond the same way with and without a lock.
 

@@ -17,7 +17,7 @@ import {
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { plans, REJECTION_STATUSES } from "./plan.ts";
-import { ScenarioState } from "./shared-state.ts";
+import { ScenarioState } from "./scenario-state.ts";
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 

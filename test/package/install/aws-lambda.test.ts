@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { examplePath } from "../../platforms/site.ts";
+import { examplePath } from "../../platforms/example-harness.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { serve } from "../../support/serve.ts";
 import { type Runtime, startRuntime } from "./lambda-runtime.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createRandom } from "../../../packages/dev/testing/random.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { eventually, untilWaiting } from "../../core/waiting/queue.ts";
+import { eventually, untilWaiting } from "../../core/waiting/support.ts";
 import { type AcquireStrategy, CAPACITY, contend } from "../../support/contention.ts";
 import { locksOf, storeOf, whereVersionsContend, whereVersionsMeet } from "../../support/mixed-versions.ts";
 

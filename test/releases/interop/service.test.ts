@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Client } from "../../../packages/sdk/client/index.ts";
 import { inspectKey } from "../../../packages/sdk/once/admin.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
-import { eventually } from "../../core/waiting/queue.ts";
+import { eventually } from "../../core/waiting/support.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compareStores } from "../memory/differential/compare.ts";
-import { SUITES } from "../memory/differential/subjects.ts";
+import { SUITES } from "../memory/differential/suites.ts";
 import { withRuntime } from "./support/runtime.ts";
 import { createStorePair } from "./support/store-pair.ts";
 

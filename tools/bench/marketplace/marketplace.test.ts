@@ -4,7 +4,6 @@ import { redisServerPath, startRedisServer } from "../../../packages/dev/testing
 import { createMeasurements } from "../bench.ts";
 import { startNetwork } from "../network.ts";
 import { tablesWithSpread } from "../table.ts";
-import { STRATEGIES } from "./guards.ts";
 import {
   accountKey,
   audit,
@@ -15,6 +14,7 @@ import {
   unprotectedTrades,
 } from "./market.ts";
 import { marketplace } from "./marketplace.ts";
+import { STRATEGIES } from "./strategies.ts";
 
 describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace benchmark", () => {
   it("reports a listing count and a table row for each concurrency-control strategy", async () => {

@@ -2,8 +2,8 @@ import { Redis } from "ioredis";
 import { type RemoteProcess, startRemoteProcess } from "../../../test/support/child-rpc.ts";
 import { type Bench, beginMeasurement, runInterleaved } from "../bench.ts";
 import { commandTimeMicros } from "../command-stats.ts";
-import { baselineOf, STRATEGIES, type StrategyName } from "./guards.ts";
 import { audit } from "./market.ts";
+import { baselineOf, STRATEGIES, type StrategyName } from "./strategies.ts";
 import type { TradeResult, TraderCalls } from "./trader.ts";
 
 export interface TraderCounts {

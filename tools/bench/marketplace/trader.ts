@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { serve } from "../../../test/support/child-rpc.ts";
-import { STRATEGIES, type StrategyName } from "./guards.ts";
 import { accountKey, INITIAL_FUNDS, inventoryKey, MARKET_KEY, newItem, type Trades } from "./market.ts";
+import { STRATEGIES, type StrategyName } from "./strategies.ts";
 
 // A seller or buyer with its own process and connection.
 

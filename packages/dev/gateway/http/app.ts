@@ -5,7 +5,6 @@ import { EngineUnavailableError } from "../engine/connection.ts";
 import type { Fault } from "../execution/faults.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import { buildResponse, errorBody, type GatewayResponse, JSON_HEADERS, type ReplyFormat } from "../reply.ts";
-import { readBody, readCommands, readTarget } from "./body.ts";
 import {
   type AuthorizedContext,
   authorize,
@@ -16,6 +15,7 @@ import {
   preflight,
   type RequestContext,
 } from "./context.ts";
+import { readBody, readCommands, readTarget } from "./parse-request.ts";
 import { RequestProblem } from "./request-problem.ts";
 import { serveStream, streamCommand } from "./streams.ts";
 

@@ -9,7 +9,7 @@ import type { FaultTransport } from "../execution/inject-fault.ts";
 import type { Meter } from "../execution/meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
 import { errorBody, type GatewayResponse, JSON_HEADERS } from "../reply.ts";
-import type { RequestTarget } from "./body.ts";
+import type { RequestTarget } from "./parse-request.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 export interface GatewayDeps {

@@ -4,8 +4,8 @@ import { ErrorReply } from "../engine/connection.ts";
 import type { FaultRequest } from "../execution/faults.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import type { GatewayResponse, Reply } from "../reply.ts";
-import { decodeSegment } from "./body.ts";
 import { type AuthorizedContext, CORS_HEADERS, type GatewayDeps, httpFaultTransport } from "./context.ts";
+import { decodeSegment } from "./parse-request.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 const EVENT_STREAM_HEADERS = {

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "./events.ts";
+import { Intervals } from "./fault-intervals.ts";
 import { formatHistory } from "./format-history.ts";
-import { Intervals } from "./intervals.ts";
 import {
   a1,
   b1,

@@ -8,7 +8,7 @@ import type {
   ServerState,
   Withdrawn,
 } from "./events.ts";
-import { countWhile, FaultIndex } from "./intervals.ts";
+import { countWhile, FaultIndex } from "./fault-intervals.ts";
 import {
   clampWeight,
   createRecord,

@@ -1,6 +1,6 @@
 import type { CommandTable } from "../../gateway/engine/commands.ts";
 import type { Argument } from "../../gateway/engine/connection.ts";
-import { readCommands, readTarget } from "../../gateway/http/body.ts";
+import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { buildResponse, errorBody, type Reply } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";

@@ -1,6 +1,6 @@
 import type { CommandEngine } from "../../gateway/engine/engine.ts";
 import { Executor, readServerInfo } from "../../gateway/execution/executor.ts";
-import { readCommands, readTarget } from "../../gateway/http/body.ts";
+import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";

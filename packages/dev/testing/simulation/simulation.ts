@@ -4,7 +4,7 @@ import { planFaults, type TargetClient } from "./fault-plan.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
 import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
-import { createPause, type Platform } from "./platforms.ts";
+import { createPause, type Platform } from "./platform-pause.ts";
 import { type Node, planNodeFaults } from "./quorum-fault-plan.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";

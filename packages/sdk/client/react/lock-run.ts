@@ -12,7 +12,7 @@ import { isHeldLease } from "../../core/lease/held-lease.ts";
 import type { QueuePosition } from "../attempts.ts";
 import { clientInternals } from "../internals.ts";
 import { whenIdle } from "../page/idle.ts";
-import { asError } from "../transport/problems.ts";
+import { asError } from "../transport/error-responses.ts";
 import type { WatchedLock } from "../watch/watched-lock.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 import { waitForLock } from "./wait-for-lock.ts";

@@ -1,7 +1,7 @@
 import type { HoldfastError, Lease, Locks } from "../../core/index.ts";
 import { isHeldLease } from "../../core/lease/held-lease.ts";
 import { clientInternals } from "../internals.ts";
-import { asError } from "../transport/problems.ts";
+import { asError } from "../transport/error-responses.ts";
 
 /** Reports each renewal until the lease ends, passing an error on failure. */
 export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: HoldfastError) => void): void {

@@ -1,7 +1,7 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
 import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
-import type { ProblemBody } from "./bodies.ts";
+import type { ProblemBody } from "./protocol-types.ts";
 
 /** An error response body (RFC 9457), possibly incomplete. */
 export type Problem = Partial<ProblemBody>;

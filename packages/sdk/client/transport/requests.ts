@@ -7,7 +7,7 @@ import type {
   ExtendAllRequest,
   ReleaseAllRequest,
   RequestedKind,
-} from "./bodies.ts";
+} from "./protocol-types.ts";
 import type { Call } from "./transport.ts";
 
 /** Limits on body size and list length, slightly below what the service accepts. */

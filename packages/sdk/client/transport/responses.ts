@@ -6,7 +6,7 @@ import type {
   InspectReply,
 } from "../../core/commands/replies.ts";
 import { DAY_MS } from "../../core/limits.ts";
-import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
+import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./protocol-types.ts";
 import type { ServiceResponse } from "./transport.ts";
 
 // A response may come from a proxy, so each `read` function returns `undefined` for anything that the lock service

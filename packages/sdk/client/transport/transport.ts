@@ -21,7 +21,7 @@ import {
   type Problem,
   problemError,
   serviceTitleSuffix,
-} from "./problems.ts";
+} from "./error-responses.ts";
 import type { TokenSource } from "./tokens.ts";
 
 export interface Call {

@@ -3,7 +3,7 @@ import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { mayBeTemporary } from "../../core/store/retry.ts";
-import { asError } from "../transport/problems.ts";
+import { asError } from "../transport/error-responses.ts";
 import { createWatchSource, type WatchSource } from "./source.ts";
 import { toWatchedLock, unknownLock, type WatchedLock, type WireLockState } from "./watched-lock.ts";
 

@@ -18,7 +18,7 @@ import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/store-option.ts";
 import { checkKnown } from "../validate.ts";
 import { BackgroundReleases } from "./background-releases.ts";
-import { CloseController } from "./closing.ts";
+import { CloseController } from "./close-controller.ts";
 import { shutdown } from "./shutdown.ts";
 
 /** Options for a lock client, whether it uses a store or a custom connection. */

@@ -1,7 +1,7 @@
 import type { Clock } from "../clock.ts";
 import type { Emit } from "../events.ts";
-import { wrongClient } from "../store/adapters.ts";
 import type { Store, Subscribe } from "../store/store.ts";
+import { wrongClient } from "../store/wrong-client.ts";
 import { namespacedChannel } from "./channels.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands } from "./lock-commands.ts";

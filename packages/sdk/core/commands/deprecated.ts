@@ -36,16 +36,16 @@ export {
 } from "../request-scope.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
-  checkKeepsValues,
-} from "../store/adapters.ts";
-export {
-  /** @deprecated Internal helper with no replacement. */
   parseTiming,
 } from "../store/create-store.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   platformFetch,
 } from "../store/http-request.ts";
+export {
+  /** @deprecated Internal helper with no replacement. */
+  checkKeepsValues,
+} from "../store/wrong-client.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   checkFlag,

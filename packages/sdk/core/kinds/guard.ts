@@ -4,8 +4,8 @@ import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
 import { DAY_MS } from "../limits.ts";
-import { checkKeepsValues } from "../store/adapters.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/store-option.ts";
+import { checkKeepsValues } from "../store/wrong-client.ts";
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../validate.ts";
 
 /** Options for `createGuard`. */

@@ -9,7 +9,7 @@ import {
 } from "../lease/options.ts";
 import { checkMs, checkObject, checkSignal } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
-import { isDown, isOutOfQuotaOrMemory } from "./outage.ts";
+import { isDown, isOutOfQuotaOrMemory } from "./outage-errors.ts";
 
 /** Options for `lockedIfPossible`. */
 export interface LockedIfPossibleOptions extends RequestOptions {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
-import { batchRequests } from "./batch-requests.ts";
+import { batchRequests } from "./batch-commands.ts";
 import type { SendOutcome } from "./replies.ts";
 
 let clock: CountingClock;

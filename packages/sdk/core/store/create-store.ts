@@ -11,7 +11,7 @@ import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { checkKnown, checkMs } from "../validate.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
-import { batchRequests } from "./batch-requests.ts";
+import { batchRequests } from "./batch-commands.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
 import { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";

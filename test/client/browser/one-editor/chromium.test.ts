@@ -1,7 +1,7 @@
 import type { Browser } from "puppeteer-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
-import type { AppProcess } from "../../../platforms/site.ts";
+import type { AppProcess } from "../../../platforms/example-harness.ts";
 import { freeze, startRealChromium, visibilityOf } from "../../../support/real-browsers.ts";
 import { createUser, runHappyPath, startOneEditor, type Tab } from "./app.ts";
 import { startNetwork } from "./network.ts";

@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from "vitest";
 import { compareStores } from "./compare.ts";
 import { startFastPathPair } from "./fast-path-pair.ts";
 import type { StorePair } from "./store-pair.ts";
-import { SUITES } from "./subjects.ts";
+import { SUITES } from "./suites.ts";
 
 /**
  * Registers a differential test per subject. Scripts with a fast path also run without it in every state reached. Set

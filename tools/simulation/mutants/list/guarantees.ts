@@ -119,7 +119,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 471,
     },
   },
-  "core/store/batch-requests.ts": {
+  "core/store/batch-commands.ts": {
     "shared-requests-of-any-size": {
       description: "Calls share a request however large they are together.",
       find: " && bytes <= MAX_BATCH_BYTES",

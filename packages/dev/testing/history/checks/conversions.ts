@@ -1,7 +1,7 @@
 import { type Check, perLock, type Report } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
+import { countWhile } from "../fault-intervals.ts";
 import type { LockHistory } from "../history.ts";
-import { countWhile } from "../intervals.ts";
 import type { Conversion, OperationRecord } from "../operation-record.ts";
 
 /**

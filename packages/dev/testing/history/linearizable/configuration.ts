@@ -1,6 +1,6 @@
 import type { HistoryEvent } from "../events.ts";
+import { countWhile, Intervals } from "../fault-intervals.ts";
 import { exemptFrom, type LockHistory } from "../history.ts";
-import { countWhile, Intervals } from "../intervals.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
 import type { Budget } from "./budget.ts";
 

@@ -6,7 +6,7 @@ import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../ha
 import { requireDone } from "../responses.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
 import { asController, type Controller, checkArguments } from "./controller.ts";
-import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease.ts";
+import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease-limits.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
 
 const CLOUDFLARE = {

@@ -3,9 +3,9 @@ import type { LockEventBody } from "../../../protocol/index.ts";
 import type { ApiError } from "../api/client.ts";
 import { describeCounts, type EventRow, eventRows } from "../state/spans.ts";
 import { formatDuration } from "./format.ts";
+import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./primitives.tsx";
 import { HolderLabel, SafeText } from "./text.tsx";
 import { AbsoluteTime, FencingToken } from "./values.tsx";
-import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./view.tsx";
 
 const INITIAL_ROWS = 25;
 const FAILURE_EVENT_TYPES = new Set(["lost", "broken", "expired"]);

@@ -5,9 +5,9 @@ import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 import { buildSpans, findStart, type Span } from "../state/spans.ts";
 import { formatDuration } from "./format.ts";
+import { EmptyState, ErrorNotice, Table } from "./primitives.tsx";
 import { SafeText } from "./text.tsx";
 import { AbsoluteTime } from "./values.tsx";
-import { EmptyState, ErrorNotice, Table } from "./view.tsx";
 
 const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 2000 };
 const MAX_EVENTS = 500;

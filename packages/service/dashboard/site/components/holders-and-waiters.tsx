@@ -4,9 +4,9 @@ import type { InspectionBody } from "../../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/clock.ts";
 import { formatAge, formatCount } from "./format.ts";
+import { DetailItem, useCollapsedRows } from "./primitives.tsx";
 import { HolderLabel, MetadataLine } from "./text.tsx";
 import { FencingToken, TimeLeft } from "./values.tsx";
-import { DetailItem, useCollapsedRows } from "./view.tsx";
 
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];

@@ -2,9 +2,9 @@ import type { LockRow } from "../../../protocol/index.ts";
 import { now } from "../api/clock.ts";
 import { linkTo, setViewParams } from "../state/route.ts";
 import { formatAge, formatCount } from "./format.ts";
+import { Table } from "./primitives.tsx";
 import { HolderLabel, SafeText } from "./text.tsx";
 import { FencingToken, KindLabel, TimeLeft } from "./values.tsx";
-import { Table } from "./view.tsx";
 
 export const SORT_KEYS = ["name", "held", "ends", "waiting"] as const;
 export type SortKey = (typeof SORT_KEYS)[number];

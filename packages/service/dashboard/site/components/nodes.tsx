@@ -4,10 +4,10 @@ import type { InspectionBody, NodesBody } from "../../../protocol/index.ts";
 import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 import { formatAge, formatDuration } from "./format.ts";
+import { ErrorNotice, Table } from "./primitives.tsx";
 import { type IconSpec, StatusLabel } from "./status-icons.tsx";
 import { HolderLabel } from "./text.tsx";
 import { FencingToken } from "./values.tsx";
-import { ErrorNotice, Table } from "./view.tsx";
 
 type Node = NodesBody["nodes"][number];
 type Votes = NonNullable<InspectionBody["nodes"]>;

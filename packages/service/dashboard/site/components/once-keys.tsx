@@ -13,10 +13,10 @@ import type { Session } from "../state/session.ts";
 import { useFormSubmit } from "./dialog.tsx";
 import { ForgetDialog } from "./forget-dialog.tsx";
 import { formatCount } from "./format.ts";
+import { DetailItem, ErrorNotice } from "./primitives.tsx";
 import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
 import { ErrorText, Metadata, SafeText } from "./text.tsx";
 import { AbsoluteTime, RelativeTime } from "./values.tsx";
-import { DetailItem, ErrorNotice } from "./view.tsx";
 
 const POLL_OPTIONS = { everyMs: 15_000, minIntervalMs: 400 };
 

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { RunManyAgainAnswer } from "../../../protocol/index.ts";
-import { listRunInstructions, type RunInstructions } from "../state/run-now.ts";
+import { listRunInstructions, type RunInstructions } from "../state/run-instructions.ts";
 import { type Run, summarizeError } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";

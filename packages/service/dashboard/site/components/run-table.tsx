@@ -3,11 +3,11 @@ import { now } from "../api/clock.ts";
 import { isLatestRun, listFailures, type Run, runDurationMs, summarizeError } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 import { formatAge, formatCount, formatDuration } from "./format.ts";
+import { Table, useCollapsedRows } from "./primitives.tsx";
 import { RunAgainDialog } from "./run-again.tsx";
 import { RUN_ICONS, StatusLabel } from "./status-icons.tsx";
 import { ErrorText, Metadata, SafeText } from "./text.tsx";
 import { AbsoluteTime } from "./values.tsx";
-import { Table, useCollapsedRows } from "./view.tsx";
 
 const INITIAL_ROWS = 25;
 /** Longer or multiline errors are collapsed. */

@@ -1,7 +1,7 @@
 import type { AuditEntry } from "../../../protocol/index.ts";
+import { EmptyState, QueryResult, Table, Title } from "../components/primitives.tsx";
 import { SafeText } from "../components/text.tsx";
 import { AbsoluteTime } from "../components/values.tsx";
-import { EmptyState, QueryResult, Table, Title } from "../components/view.tsx";
 import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 

@@ -4,7 +4,7 @@ import { ApiError } from "../api/client.ts";
 import { useFormSubmit } from "../components/dialog.tsx";
 import { SearchField, ToggleGroup } from "../components/fields.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { EmptyState, Title } from "../components/view.tsx";
+import { EmptyState, Title } from "../components/primitives.tsx";
 import { canReadKey } from "../state/once.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";

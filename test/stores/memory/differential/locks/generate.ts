@@ -3,9 +3,9 @@ import { latchChannel } from "../../../../../packages/sdk/core/commands/channels
 import type { LockKind } from "../../../../../packages/sdk/core/commands/target.ts";
 import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare.ts";
 import { advanceTime, withPause } from "./advance-time.ts";
-import { CHANNELS, RequestGenerator } from "./callers.ts";
 import type { Attempt, LockOperation } from "./operations.ts";
 import * as moves from "./operations.ts";
+import { CHANNELS, RequestGenerator } from "./request-generator.ts";
 import { LOCK_NAMES, LockSequenceState, type RareState } from "./sequence-state.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
