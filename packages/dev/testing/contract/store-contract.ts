@@ -39,7 +39,7 @@ export function storeContract(contract: StoreContract): void {
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
       describe("scripts", () => runContract(clients));
-      describe("subscriptions", () => wakeUpContract(clients));
+      describe("wake-ups", () => wakeUpContract(clients));
     }
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));

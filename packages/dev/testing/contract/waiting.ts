@@ -5,8 +5,8 @@ import { type ContractClients, createScript, killable, withoutWakeUps } from "./
 const CLAIM_MS = 500;
 
 export function waitingContract(clients: ContractClients): void {
-  describe("with notifications, if the store supports them", () => waitingTests(clients, clients.locks));
-  describe("with polling only", () =>
+  describe("with notifications, if the store has them", () => waitingTests(clients, clients.locks));
+  describe("by polling", () =>
     waitingTests(clients, async (options) =>
       clients.locks({ ...options, store: withoutWakeUps(options?.store ?? (await clients.store())) }),
     ));
