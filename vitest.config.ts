@@ -11,7 +11,7 @@ import {
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
 import { filePatterns } from "./test/support/group-patterns.ts";
 import { GROUPS } from "./test/support/groups.mjs";
-import { LongestFirst } from "./test/support/longest-first.ts";
+import { SlowFilesFirstSequencer } from "./test/support/longest-first.ts";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
@@ -79,7 +79,7 @@ export function configFor(folder: string): ViteUserConfig {
     test: {
       // No test imports Lua files, so watch mode and `--changed` would otherwise miss the affected tests.
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
-      sequence: { sequencer: LongestFirst },
+      sequence: { sequencer: SlowFilesFirstSequencer },
       projects: projects.map((project) =>
         mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
       ),

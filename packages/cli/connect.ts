@@ -2,9 +2,15 @@ import { createLocks, HoldfastError, type Locks, restStore, type Store } from "@
 import { createClient } from "@holdfast/sdk/client";
 import { cronCommands } from "@holdfast/sdk/client/cron";
 import { type CronCommands, storeCommands } from "@holdfast/sdk/cron";
-import { findDatabase, isTcpUrl, readNamespace, readPair, UPSTASH_VARIABLES } from "@holdfast/sdk/internal";
+import {
+  findDatabase,
+  isTcpUrl,
+  readCredentialPair,
+  readNamespace,
+  UPSTASH_VARIABLES,
+} from "@holdfast/sdk/internal";
 import { trackBackgroundWork, waitAtMost } from "./background.ts";
-import { type Database, restDatabase, tcpDatabase } from "./doctor/database.ts";
+import { type DoctorDatabase, restDatabase, tcpDatabase } from "./doctor/database.ts";
 import { checkConnectionValue, type Environment, loadEnvironment } from "./environment.ts";
 import { EXIT, Failure, usageError } from "./failure.ts";
 import { databaseOnceKeys, type OnceKeys, serviceOnceKeys } from "./once-keys.ts";
@@ -30,7 +36,7 @@ export interface Connection {
   keep(work: Promise<unknown>): void;
 }
 
-type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
+type ClosableBackend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 
 /** Maximum time that background work can delay exit. */
 const BACKGROUND_TIMEOUT_MS = 2000;
@@ -57,12 +63,12 @@ export async function withConnection<T>(
 ): Promise<T> {
   const env = { ...loadEnvironment(file), ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }) };
   useProxy(env);
-  const { keep, settled } = trackBackgroundWork();
+  const { keep, waitForAll } = trackBackgroundWork();
   const { end, ...backend } = await openBackend(env, keep, signal);
   try {
     return await fn({ ...backend, keep });
   } finally {
-    await waitAtMost(BACKGROUND_TIMEOUT_MS, settled().then(end));
+    await waitAtMost(BACKGROUND_TIMEOUT_MS, waitForAll().then(end));
   }
 }
 
@@ -71,7 +77,7 @@ export async function withConnection<T>(
  *
  * @throws Failure in the same cases as {@link withConnection}, or if only a lock service is configured.
  */
-export async function openDatabase(env: Environment): Promise<Database> {
+export async function openDatabase(env: Environment): Promise<DoctorDatabase> {
   useProxy(env);
   const { rest, redis } = resolveDatabase(env);
   if (rest) return restDatabase(...rest);
@@ -88,8 +94,8 @@ async function openBackend(
   env: Environment,
   keep: Connection["keep"],
   signal?: AbortSignal,
-): Promise<Backend> {
-  const createStoreBackend = (store: Store, end: () => void): Backend => {
+): Promise<ClosableBackend> {
+  const createStoreBackend = (store: Store, closeStore: () => void): ClosableBackend => {
     const namespace = readNamespace(env);
     const locks = createLocks({ store, namespace, waitUntil: keep });
     const jobs = storeCommands(store, namespace);
@@ -97,16 +103,18 @@ async function openBackend(
       locks,
       jobs,
       once: databaseOnceKeys(jobs),
-      end,
+      end: closeStore,
       breakLock: (name, _reason, fences) => forceRelease(locks, name, fences),
     };
   };
-  const service = withConfigErrors(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
-  if (service && env.HOLDFAST_NAMESPACE)
+  const serviceCredentials = withConfigErrors(() =>
+    readCredentialPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }),
+  );
+  if (serviceCredentials && env.HOLDFAST_NAMESPACE)
     throw usageError(
       "HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.",
     );
-  if (service) return createServiceBackend(service.url, service.token, keep);
+  if (serviceCredentials) return createServiceBackend(serviceCredentials.url, serviceCredentials.token, keep);
   const { rest, redis } = resolveDatabase(env);
   if (rest) return createStoreBackend(restStore({ url: rest[0], token: rest[1] }), () => {});
   if (!redis) throw new Failure(EXIT.config, NO_CONNECTION_MESSAGE);
@@ -122,7 +130,9 @@ async function openBackend(
  */
 export function resolveDatabase(env: Environment): { rest?: [string, string]; redis?: string } {
   const redis = env.HOLDFAST_REDIS_URL;
-  const rest = withConfigErrors(() => (redis ? readPair(env, UPSTASH_VARIABLES) : findDatabase(env)));
+  const rest = withConfigErrors(() =>
+    redis ? readCredentialPair(env, UPSTASH_VARIABLES) : findDatabase(env),
+  );
   if (rest && isTcpUrl(rest.url))
     throw usageError(
       `${rest.names.url} must start with https://. For a TCP (redis://) URL, use HOLDFAST_REDIS_URL.`,
@@ -139,15 +149,15 @@ export function resolveDatabase(env: Environment): { rest?: [string, string]; re
 }
 
 /** Gives configuration errors their own exit code. */
-function withConfigErrors<T>(read: () => T): T {
+function withConfigErrors<T>(readConfig: () => T): T {
   try {
-    return read();
+    return readConfig();
   } catch (error) {
     throw error instanceof HoldfastError ? new Failure(EXIT.config, error.message) : error;
   }
 }
 
-function createServiceBackend(url: string, token: string, keep: Connection["keep"]): Backend {
+function createServiceBackend(url: string, token: string, keep: Connection["keep"]): ClosableBackend {
   const client = createClient({ url, token, waitUntil: keep });
   return {
     locks: client,
@@ -162,8 +172,8 @@ function createServiceBackend(url: string, token: string, keep: Connection["keep
 
 async function forceRelease(locks: Locks, name: string, fences?: readonly number[]): Promise<boolean> {
   if (fences === undefined) return locks.forceRelease(name);
-  const released = await Promise.all(fences.map((fence) => locks.forceRelease(name, { fence })));
-  return released.includes(true);
+  const releaseResults = await Promise.all(fences.map((fence) => locks.forceRelease(name, { fence })));
+  return releaseResults.includes(true);
 }
 
 function withReason(reason: string): typeof globalThis.fetch {

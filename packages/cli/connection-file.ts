@@ -3,14 +3,17 @@ import { parse } from "dotenv";
 import { EXIT, Failure } from "./failure.ts";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
 
-const NAME = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
-const ALL_NAMES = new RegExp(NAME, "gu");
+const VARIABLE_NAME_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
+const ANY_NAME_PATTERN = new RegExp(VARIABLE_NAME_SOURCE, "gu");
 /**
  * Matches the names of later assignments on the same line, such as `B` in `A=1 B=2`. A shell allows this, but dotenv
  * reads `B=2` as part of the value of `A`.
  */
-const LATER_ASSIGNMENT_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
-const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
+const LATER_ASSIGNMENT_PATTERN = new RegExp(String.raw`(?<=[\s;])${VARIABLE_NAME_SOURCE}(?==)`, "gu");
+const ASSIGNED_NAME_PATTERN = new RegExp(
+  String.raw`^([ \t]*(?:export[ \t]+)?)(${VARIABLE_NAME_SOURCE})(?=[ \t]*[=:])`,
+  "gmu",
+);
 
 /**
  * Reads variables from a `--connection` file. Uses dotenv because Node's built-in parser drops the line after an
@@ -47,24 +50,27 @@ export function readConnectionFile(file: string): Record<string, string> {
  * names, so they're replaced with placeholders during parsing.
  */
 function parseVariables(text: string): Record<string, string> {
-  const names = new Map<string, string>();
-  const escaped = text.replace(ASSIGNED_NAMES, (_, prefix: string, name: string) => {
+  const nameByPlaceholder = new Map<string, string>();
+  const escapedText = text.replace(ASSIGNED_NAME_PATTERN, (_, prefix: string, name: string) => {
     const placeholder = isDedicatedDatabaseVariable(name) ? encodeURI(name).replaceAll("%", "-") : name;
-    names.set(placeholder, name);
+    nameByPlaceholder.set(placeholder, name);
     return prefix + placeholder;
   });
   return Object.fromEntries(
-    Object.entries(parse(escaped)).map(([name, value]) => [names.get(name) ?? name, value]),
+    Object.entries(parse(escapedText)).map(([name, value]) => [nameByPlaceholder.get(name) ?? name, value]),
   );
 }
 
 /** The name of the setting that a line appears to assign, if it's one of ours. */
 function findSetting(line: string): string | undefined {
-  const [, prefix = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
-  const candidates = [...(value.match(LATER_ASSIGNMENT_NAMES) ?? []), ...(prefix.match(ALL_NAMES) ?? [])];
+  const [, beforeEquals = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
+  const candidateNames = [
+    ...(value.match(LATER_ASSIGNMENT_PATTERN) ?? []),
+    ...(beforeEquals.match(ANY_NAME_PATTERN) ?? []),
+  ];
   // Also match near misses, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so that they aren't silently
   // ignored.
-  return candidates
+  return candidateNames
     .flatMap((candidate) => [candidate, ...candidate.toUpperCase().split(/\W/)])
     .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
 }
@@ -86,10 +92,10 @@ function readText(file: string): string {
 }
 
 function detectEncoding(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  if (first === 0xfe && second === 0xff) return "utf-16be";
+  const [firstByte, secondByte] = bytes;
+  if (firstByte === 0xff && secondByte === 0xfe) return "utf-16le";
+  if (firstByte === 0xfe && secondByte === 0xff) return "utf-16be";
   // Without a byte-order mark, detect UTF-16 by looking for a NUL byte. Every ASCII character in UTF-16 has one.
-  if (first !== 0 && second === 0) return "utf-16le";
-  return first === 0 && second !== 0 ? "utf-16be" : "utf-8";
+  if (firstByte !== 0 && secondByte === 0) return "utf-16le";
+  return firstByte === 0 && secondByte !== 0 ? "utf-16be" : "utf-8";
 }

@@ -1,4 +1,9 @@
-import { findShort, readVariable, UPSTASH_VARIABLES, variableNames } from "@holdfast/sdk/internal";
+import {
+  findShortNamedCredentials,
+  readVariable,
+  UPSTASH_VARIABLES,
+  variableNames,
+} from "@holdfast/sdk/internal";
 import { readConnectionFile } from "./connection-file.ts";
 import { EXIT, Failure } from "./failure.ts";
 import { isDatabaseVariable, isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
@@ -11,7 +16,11 @@ const CLI_CONNECTION_VARIABLES = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_
  * These variables are validated whenever they're set. Other database variables may be meant for something else, so
  * they're validated only if Holdfast uses them.
  */
-const ALWAYS_VALIDATED = [...CLI_CONNECTION_VARIABLES, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
+const ALWAYS_VALIDATED_VARIABLES = [
+  ...CLI_CONNECTION_VARIABLES,
+  UPSTASH_VARIABLES.url,
+  UPSTASH_VARIABLES.token,
+];
 
 /**
  * Merges the environment with a file's settings. Non-empty environment variables take precedence, as with
@@ -23,9 +32,9 @@ export function loadEnvironment(file: string | undefined): Environment {
   const processSettings = readSettings(process.env);
   if (file === undefined) return processSettings;
   const env = { ...readSettings(readConnectionFile(file)), ...processSettings };
-  const isConnection = (name: string) =>
+  const isConnectionVariable = (name: string) =>
     CLI_CONNECTION_VARIABLES.includes(name) || isDedicatedDatabaseVariable(name);
-  if (Object.keys(env).some(isConnection) || findShort(env)) return env;
+  if (Object.keys(env).some(isConnectionVariable) || findShortNamedCredentials(env)) return env;
   throw new Failure(
     EXIT.config,
     `--connection: ${JSON.stringify(file)} contains no connection settings. Add lines such as UPSTASH_REDIS_REST_URL=https://… and UPSTASH_REDIS_REST_TOKEN=…`,
@@ -40,7 +49,7 @@ function readSettings(env: Environment): Record<string, string> {
 function readSetting(env: Environment, name: string): string {
   if (!isHoldfastVariable(name) && !isDatabaseVariable(name)) return env[name] ?? "";
   const text = readVariable(env, name);
-  return ALWAYS_VALIDATED.includes(name) ? checkConnectionValue(name, text) : text;
+  return ALWAYS_VALIDATED_VARIABLES.includes(name) ? checkConnectionValue(name, text) : text;
 }
 
 /** @throws Failure that identifies the invalid character without revealing the secret value. */
@@ -65,6 +74,6 @@ export function checkConnectionValue(name: string, text: string): string {
 function describeCharacter(character: string): string {
   if (character === " ") return "a space";
   if (character === "\uFFFD") return "a character that is not valid UTF-8";
-  const code = `\\u{${character.codePointAt(0)?.toString(16)}}`;
-  return /[\p{Z}\p{C}]/u.test(character) ? `an invisible character (${code})` : `"${character}"`;
+  const escapeSequence = `\\u{${character.codePointAt(0)?.toString(16)}}`;
+  return /[\p{Z}\p{C}]/u.test(character) ? `an invisible character (${escapeSequence})` : `"${character}"`;
 }

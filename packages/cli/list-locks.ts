@@ -5,7 +5,7 @@ import {
   hasCode,
   isTaskLock,
   pagePath,
-  readPage,
+  readLockPage,
   type ServiceResponse,
   toInspection,
 } from "@holdfast/sdk/internal";
@@ -62,20 +62,20 @@ export async function watchLocks(locks: Locks, prefix: string): Promise<LockList
 }
 
 function readSortedPage(response: ServiceResponse): (LockList & { readonly cursor: string }) | undefined {
-  const page = readPage(response);
+  const page = readLockPage(response);
   if (!page?.inspections) return undefined;
   const locks = page.inspections.flatMap((reply, i) =>
     reply ? [toInspection(page.names[i] ?? "", reply, Date.now())] : [],
   );
-  return { locks, cursor: page.cursor, note: describeGaps(response.body as LockPageBody) };
+  return { locks, cursor: page.cursor, note: describeMissingLocks(response.body as LockPageBody) };
 }
 
 /** Scans newer than this don't need a staleness note. */
-const RECENT_MS = 30_000;
+const FRESH_SCAN_MS = 30_000;
 
-function describeGaps({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {
+function describeMissingLocks({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {
   const advice = "Run without --watch to list all locks.";
   if (complete === false) return `This list is incomplete. ${advice}`;
-  if (asOf - scannedAt < RECENT_MS) return undefined;
+  if (asOf - scannedAt < FRESH_SCAN_MS) return undefined;
   return `Locks acquired directly with the SDK in the last ${formatDuration(asOf - scannedAt)} may be missing. ${advice}`;
 }

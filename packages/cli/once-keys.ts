@@ -35,7 +35,7 @@ export interface OnceKeys {
 
 export function databaseOnceKeys(commands: CronCommands): OnceKeys {
   return {
-    inspect: inspectWith(commands),
+    inspect: createKeyInspector(commands),
     forget: (key, _reason, fence) => forgetKey(commands, createForgetRequest(key, fence), {}),
     canRead: async () => true,
   };
@@ -50,7 +50,7 @@ export function serviceOnceKeys(client: Client): OnceKeys {
       return scopes.includes("locks:read") ? ({ prefixes, names } as AllowedNames) : { prefixes: [] };
     });
   return {
-    inspect: inspectWith(cronCommands(client)),
+    inspect: createKeyInspector(cronCommands(client)),
     forget: (key, reason, fence) =>
       transport
         .call(
@@ -70,10 +70,10 @@ export function serviceOnceKeys(client: Client): OnceKeys {
   };
 }
 
-function inspectWith(commands: CronCommands): OnceKeys["inspect"] {
+function createKeyInspector(commands: CronCommands): OnceKeys["inspect"] {
   return async (keys, options) => {
-    const reports = await Promise.all(keys.map((key) => explainKey(commands, key, options)));
-    return reports.filter((report) => report !== undefined);
+    const explainedKeys = await Promise.all(keys.map((key) => explainKey(commands, key, options)));
+    return explainedKeys.filter((report) => report !== undefined);
   };
 }
 

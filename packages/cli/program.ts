@@ -29,7 +29,7 @@ const COMMANDS = [
   keysCommand,
 ];
 
-const HELP = `
+const HELP_TEXT = `
 Examples:
   holdfast lock deploy -- ./deploy.sh
   holdfast run --job nightly --schedule '0 2 * * *' --at-most 30m -- ./nightly.sh
@@ -83,7 +83,7 @@ export async function run(
 const EXEC_SUBCOMMANDS = ["lock", "run"];
 
 function createProgram(cli: CliContext): Command {
-  const root = new Command("holdfast")
+  const rootCommand = new Command("holdfast")
     .description("Distributed locks for the terminal, shell scripts, and cron jobs")
     .version(cli.version)
     .exitOverride()
@@ -95,13 +95,13 @@ function createProgram(cli: CliContext): Command {
         );
     })
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
-    .addHelpText("after", HELP);
-  for (const addCommand of COMMANDS) addCommand(root, cli);
+    .addHelpText("after", HELP_TEXT);
+  for (const addCommand of COMMANDS) addCommand(rootCommand, cli);
   // If -- is missing, Commander would reject the user's command as unknown arguments. Let them through, so that we can
   // report the missing -- instead.
   if (cli.command === undefined)
-    for (const command of root.commands)
+    for (const command of rootCommand.commands)
       if (EXEC_SUBCOMMANDS.includes(command.name())) command.allowExcessArguments().allowUnknownOption();
-  tab(root, { completionCommandName: "completion" });
-  return root;
+  tab(rootCommand, { completionCommandName: "completion" });
+  return rootCommand;
 }

@@ -1,12 +1,12 @@
 import http from "node:http";
 
 const PROXY_VARIABLES = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"] as const;
-const LOOPBACK = ["localhost", "127.0.0.1", "::1"];
+const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "::1"];
 
 /** Proxy details to append to network errors. Empty if there's no proxy. */
-let hint = "";
+let currentProxyHint = "";
 export function proxyHint(): string {
-  return hint;
+  return currentProxyHint;
 }
 
 /**
@@ -16,12 +16,12 @@ export function proxyHint(): string {
  * @param bypassLoopback - Always bypass the proxy for loopback addresses.
  */
 export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = false): void {
-  const name = PROXY_VARIABLES.find((variable) => env[variable]);
-  if (name === undefined) return;
+  const proxyVariable = PROXY_VARIABLES.find((variable) => env[variable]);
+  if (proxyVariable === undefined) return;
   const { setGlobalProxyFromEnv } = http as Partial<typeof http>;
   if (!setGlobalProxyFromEnv) {
     if (env.NODE_USE_ENV_PROXY !== "1")
-      hint = ` ${name} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21+ or 24.5+.`;
+      currentProxyHint = ` ${proxyVariable} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21+ or 24.5+.`;
     return;
   }
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
@@ -30,15 +30,17 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = fals
   // A remote proxy can't reach our loopback addresses, so requests to them bypass it. They bypass a local proxy only if
   // `bypassLoopback` is set.
   const bypassedHosts =
-    bypassLoopback || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
+    bypassLoopback || !LOOPBACK_HOSTS.some((host) => (httpsProxy ?? httpProxy)?.includes(host))
+      ? LOOPBACK_HOSTS
+      : [];
   try {
     setGlobalProxyFromEnv({
       ...(httpsProxy && { https_proxy: httpsProxy }),
       ...(httpProxy && { http_proxy: httpProxy }),
       no_proxy: [env.no_proxy || env.NO_PROXY, ...bypassedHosts].filter(Boolean).join(","),
     });
-    hint = ` Requests go through the proxy set in ${name}.`;
+    currentProxyHint = ` Requests go through the proxy set in ${proxyVariable}.`;
   } catch {
-    hint = ` ${name} is ignored because it isn't a valid proxy URL, such as http://proxy:8080.`;
+    currentProxyHint = ` ${proxyVariable} is ignored because it isn't a valid proxy URL, such as http://proxy:8080.`;
   }
 }

@@ -11,8 +11,8 @@ export interface ServiceOptions {
 /** Sends a request and returns the JSON response. `path` is relative to the service URL. */
 export type CallService = <T>(method: string, path: string, body?: object) => Promise<T>;
 
-const TIMEOUT_MS = 15_000;
-const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
+const REQUEST_TIMEOUT_MS = 15_000;
+const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
  * Calls lock service routes that the client has no methods for. Never retries, because retrying a key creation would
@@ -22,7 +22,7 @@ const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
  */
 export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
   const env = loadEnvironment(connection);
-  const base = checkUrl(url ?? env.HOLDFAST_URL);
+  const baseUrl = parseServiceUrl(url ?? env.HOLDFAST_URL);
   if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator key.");
   if (tenant !== undefined && !/^[a-z0-9-]+$/.test(tenant))
     throw new Failure(EXIT.usage, "--tenant can contain only a-z, 0-9, and hyphens.");
@@ -33,7 +33,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
       method,
       // A redirect could leak the key to another host.
       redirect: "error",
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: {
         authorization: `Bearer ${env.HOLDFAST_API_KEY}`,
         ...(body && { "content-type": "application/json" }),
@@ -41,7 +41,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
       },
       ...(body && { body: JSON.stringify(body) }),
     };
-    const { status, text } = await fetch(new URL(path, base), request)
+    const { status, text } = await fetch(new URL(path, baseUrl), request)
       .then(async (response) => ({ status: response.status, text: await response.text() }))
       .catch((error: Error) => {
         throw unreachableError(error, method);
@@ -56,12 +56,12 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
 }
 
 /** Adds a trailing slash so that relative routes keep any path the service is mounted under. */
-function checkUrl(text: string | undefined): URL {
+function parseServiceUrl(text: string | undefined): URL {
   if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
   const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search)
     throw new Failure(EXIT.config, "HOLDFAST_URL must be a URL such as https://locks.example.com.");
-  if (url.protocol === "http:" && !LOOPBACK.includes(url.hostname))
+  if (url.protocol === "http:" && !LOOPBACK_HOSTS.includes(url.hostname))
     throw new Failure(EXIT.config, "HOLDFAST_URL must use https, or your API key would be sent unencrypted.");
   return url;
 }

@@ -1,4 +1,4 @@
-import { findDatabase, findShort } from "@holdfast/sdk/internal";
+import { findDatabase, findShortNamedCredentials } from "@holdfast/sdk/internal";
 
 // The CLI keeps no list of database variables. It asks the SDK about each name, so the two can't disagree.
 
@@ -20,7 +20,7 @@ export function isDatabaseVariable(name: string): boolean {
 
 /** Like {@link isDatabaseVariable}, but returns false for names that apps also use for their own TCP connections. */
 export function isDedicatedDatabaseVariable(name: string): boolean {
-  return isDatabaseVariable(name) && findShort(sampleEnvironment(name)) === undefined;
+  return isDatabaseVariable(name) && findShortNamedCredentials(sampleEnvironment(name)) === undefined;
 }
 
 export function isHoldfastVariable(name: string): boolean {

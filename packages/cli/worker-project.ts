@@ -17,10 +17,10 @@ interface Manifest {
  * @throws Failure, before anything is written, if the user's files or scripts conflict.
  */
 export function planWorkerProject(folder: string): Map<string, string> {
-  const read = (path: string) =>
+  const readProjectFile = (path: string) =>
     existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : undefined;
-  const manifest = parseManifest(read("package.json"));
-  const required = requiredManifest();
+  const manifest = parseManifest(readProjectFile("package.json"));
+  const requiredEntries = requiredManifest();
   const nameSetting = `"name": "${workerName(folder)}"`;
   const files = new Map([
     ["wrangler.jsonc", readTemplate("wrangler.jsonc").replace(/"name": "[^"]*"/, nameSetting)],
@@ -28,9 +28,9 @@ export function planWorkerProject(folder: string): Map<string, string> {
   ]);
 
   const conflicts = [
-    ...[...files].filter(([path, text]) => (read(path) ?? text) !== text).map(([path]) => path),
-    ...["wrangler.toml", "wrangler.json"].filter((path) => read(path) !== undefined),
-    ...Object.entries(required.scripts ?? {})
+    ...[...files].filter(([path, text]) => (readProjectFile(path) ?? text) !== text).map(([path]) => path),
+    ...["wrangler.toml", "wrangler.json"].filter((path) => readProjectFile(path) !== undefined),
+    ...Object.entries(requiredEntries.scripts ?? {})
       .filter(([name, script]) => (manifest.scripts?.[name] ?? script) !== script)
       .map(([name]) => `"${name}" script in package.json`),
   ];
@@ -39,10 +39,13 @@ export function planWorkerProject(folder: string): Map<string, string> {
       `Nothing was written because this directory already has its own ${conflicts.join(", ")}. Use an empty directory.`,
     );
 
-  files.set("package.json", `${JSON.stringify(addToManifest(manifest, required), undefined, 2)}\n`);
-  files.set(".gitignore", addLines(read(".gitignore") ?? "", readTemplate(".gitignore", "__dot__gitignore")));
-  files.set(".dev.vars", read(".dev.vars") ?? createDevVars());
-  return new Map([...files].filter(([path, text]) => read(path) !== text));
+  files.set("package.json", `${JSON.stringify(addToManifest(manifest, requiredEntries), undefined, 2)}\n`);
+  files.set(
+    ".gitignore",
+    appendMissingLines(readProjectFile(".gitignore") ?? "", readTemplate(".gitignore", "__dot__gitignore")),
+  );
+  files.set(".dev.vars", readProjectFile(".dev.vars") ?? createDevVars());
+  return new Map([...files].filter(([path, text]) => readProjectFile(path) !== text));
 }
 
 /**
@@ -90,24 +93,27 @@ function parseManifest(text = "{}"): Manifest {
 }
 
 /** Preserves the user's dependency versions. */
-function addToManifest(manifest: Manifest, required: Manifest): object {
+function addToManifest(manifest: Manifest, requiredEntries: Manifest): object {
   const existingDependencies = { ...manifest.dependencies, ...manifest.devDependencies };
-  const missingDependencies = (section: ManifestSection) =>
+  const pickMissingDependencies = (section: ManifestSection) =>
     Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !existingDependencies[name]));
   return {
     private: true,
     ...manifest,
-    scripts: { ...manifest.scripts, ...required.scripts },
-    dependencies: { ...manifest.dependencies, ...missingDependencies(required.dependencies) },
-    devDependencies: { ...manifest.devDependencies, ...missingDependencies(required.devDependencies) },
+    scripts: { ...manifest.scripts, ...requiredEntries.scripts },
+    dependencies: { ...manifest.dependencies, ...pickMissingDependencies(requiredEntries.dependencies) },
+    devDependencies: {
+      ...manifest.devDependencies,
+      ...pickMissingDependencies(requiredEntries.devDependencies),
+    },
   };
 }
 
-function addLines(text: string, lines: string): string {
+function appendMissingLines(text: string, lines: string): string {
   const existingLines = text.split(/\r?\n/);
-  const missing = lines.split("\n").filter((line) => line !== "" && !existingLines.includes(line));
-  if (missing.length === 0) return text;
-  return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${missing.join("\n")}\n`;
+  const missingLines = lines.split("\n").filter((line) => line !== "" && !existingLines.includes(line));
+  if (missingLines.length === 0) return text;
+  return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${missingLines.join("\n")}\n`;
 }
 
 /** Cloudflare accepts 1 to 63 characters from a-z, 0-9, and -, with no leading or trailing hyphen. */
@@ -119,8 +125,8 @@ function workerName(folder: string): string {
 }
 
 function createDevVars(): string {
-  const key = `HOLDFAST_API_KEY=${randomBytes(24).toString("base64url")}`;
-  return `${readTemplate(".dev.vars.example").replace(/^HOLDFAST_API_KEY=$/m, key)}
+  const apiKeyLine = `HOLDFAST_API_KEY=${randomBytes(24).toString("base64url")}`;
+  return `${readTemplate(".dev.vars.example").replace(/^HOLDFAST_API_KEY=$/m, apiKeyLine)}
 # For the command line: holdfast keys list --connection .dev.vars
 HOLDFAST_URL=http://localhost:8787
 `;

@@ -3,7 +3,7 @@
 
 export { type ClientInternals, clientInternals } from "./client/internals.ts";
 export { pagePath } from "./client/transport/requests.ts";
-export { readPage } from "./client/transport/responses.ts";
+export { readLockPage } from "./client/transport/responses.ts";
 export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort.ts";
 export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
@@ -18,25 +18,25 @@ export { INSPECT_LIMIT, toInspection } from "./core/kinds/inspection.ts";
 export { createCleanUp } from "./core/lease/cleanup.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/limits.ts";
-export { buildKeys } from "./core/names.ts";
+export { buildLockKeys } from "./core/names.ts";
 export { parseUrl } from "./core/parse-url.ts";
 export { readVariable, variableNames } from "./core/platform.ts";
-export { cloudflareError } from "./core/store/cloudflare-error.ts";
+export { describeCloudflareError } from "./core/store/cloudflare-error.ts";
 export { isTcpUrl } from "./core/store/credentials.ts";
 export {
   type Credentials,
   findDatabase,
-  findShort,
+  findShortNamedCredentials,
+  readCredentialPair,
   readNamespace,
   readNamespaceVariable,
-  readPair,
   UPSTASH_VARIABLES,
 } from "./core/store/env-vars.ts";
 export { networkFailure } from "./core/store/fetch-failure.ts";
 export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
-export { isQueued } from "./core/store/replies.ts";
-export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
-export { findRefusalReason, isStoppedError } from "./core/store/server-error.ts";
+export { isQueuedReply } from "./core/store/replies.ts";
+export { KEY_LOCKING_UNSUPPORTED_ERROR } from "./core/store/script-runner.ts";
+export { findRefusalReason, isDatabaseStoppedError } from "./core/store/server-error.ts";
 export { NoStreamsError } from "./core/store/subscribe.ts";
 export { withTimeLimit } from "./core/store/time-limit.ts";
 export { checkKnown } from "./core/validate.ts";
@@ -51,18 +51,18 @@ export { bufferBody } from "./http/hono/buffer-body.ts";
 export { matchedEntries } from "./http/hono/tracking/router.ts";
 export { possibleOnceKeys } from "./http/request-key.ts";
 export { mayBeRequestKey, summarizeResponse } from "./http/response-summary.ts";
-export { replay, type StoredResponse } from "./http/stored-response.ts";
+export { replayResponse, type StoredResponse } from "./http/stored-response.ts";
 export {
-  canBeKey,
   candidateKeys,
   type ForgetResult,
   forgetKey,
-  keyOfLock,
+  hasValidKeyLength,
+  keyFromLockName,
   NOT_FORGOTTEN_MESSAGES,
 } from "./once/admin.ts";
-export { failuresKey, isTaskLock } from "./runs/commands/keys.ts";
-export type { FoundJob } from "./runs/commands/replies.ts";
+export { failedRunsKey, isTaskLock } from "./runs/commands/keys.ts";
+export type { DecodedJob } from "./runs/commands/replies.ts";
 export type { ForgetAsk } from "./runs/commands/task-commands.ts";
 export { type InspectsLocks, inspectLocks, type LockState } from "./runs/commands/task-reader.ts";
-export { backendContext } from "./runs/context.ts";
+export { createBackendContext } from "./runs/context.ts";
 export { createStatusFinder, type FindStatus } from "./stores/upstash/hidden-status.ts";

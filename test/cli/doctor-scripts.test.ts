@@ -2,24 +2,24 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import {
-  isFirstDuplicateCheck,
+  duplicateIsFirstCheck,
   jobDuplicateCheck,
   onceDuplicateCheck,
 } from "../../packages/cli/doctor/checks/duplicates.ts";
-import { keyTtlsCheck, PAYLOADS } from "../../packages/cli/doctor/checks/key-ttls.ts";
+import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
 import { scriptErrorsCheck } from "../../packages/cli/doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../../packages/cli/doctor/checks/script-memory.ts";
-import { type Database, restDatabase } from "../../packages/cli/doctor/database.ts";
+import { type DoctorDatabase, restDatabase } from "../../packages/cli/doctor/database.ts";
 import type { Check } from "../../packages/cli/doctor/finding.ts";
 import { runChecks } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { ERROR_FORMS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
+import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
 
 onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */
   async function check(which: Check, change: (source: string) => string) {
     const real = restDatabase(f.gateway.url, TOKEN);
-    const ask: Database["ask"] = ([name = "", source = "", ...rest], limitMs) =>
+    const ask: DoctorDatabase["ask"] = ([name = "", source = "", ...rest], limitMs) =>
       real.ask([name, name === "EVAL" ? change(source) : source, ...rest], limitMs);
     const newStore = async () => withRewrittenScripts(await real.newStore(), change);
     const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };
@@ -28,14 +28,17 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
     return findings[0];
   }
 
-  it.each(ERROR_FORMS)("reports an error if redis.pcall returns %s for a failed command", async (form) => {
-    expect(await check(scriptErrorsCheck, withErrorsAs(form))).toMatchObject({
-      status: "problem",
-      severity: "error",
-    });
-  });
+  it.each(LUA_ERROR_EXPRESSIONS)(
+    "reports an error if redis.pcall returns %s for a failed command",
+    async (form) => {
+      expect(await check(scriptErrorsCheck, withErrorsAs(form))).toMatchObject({
+        status: "problem",
+        severity: "error",
+      });
+    },
+  );
 
-  it.each([onceDuplicateCheck, jobDuplicateCheck, isFirstDuplicateCheck])(
+  it.each([onceDuplicateCheck, jobDuplicateCheck, duplicateIsFirstCheck])(
     "reports an error if a duplicate call runs again in the $id check",
     async (which) => {
       const forgetting = (source: string) => `
@@ -59,7 +62,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
     end }
     ${source}`;
 
-  it.each(PAYLOADS)(
+  it.each(DUMP_PAYLOADS)(
     "reports an error if RESTORE creates a string instead of $what",
     async ({ what, dump }) => {
       const finding = await check(keyTtlsCheck, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
@@ -71,7 +74,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
     },
   );
 
-  it.each(PAYLOADS)("reports a warning if RESTORE rejects $what", async ({ dump }) => {
+  it.each(DUMP_PAYLOADS)("reports a warning if RESTORE rejects $what", async ({ dump }) => {
     const finding = await check(keyTtlsCheck, restoring(dump, "{ err = 'ERR foreign payload' }"));
     expect(finding).toMatchObject({ severity: "warning", found: "ERR foreign payload" });
   });
@@ -100,5 +103,5 @@ it("holdfast doctor checks every RESTORE payload that the Lua scripts use", () =
   const lua = globSync(`${packages}{sdk,service}/*/lua/**/*.lua`).map((file) => readFileSync(file, "utf8"));
   // A dump ends with its version and a checksum.
   const checksums = (text: string) => new Set(text.match(/\\006\\000(\\\d{3}){8}/g));
-  expect(checksums(PAYLOADS.map(({ dump }) => dump).join())).toEqual(checksums(lua.join()));
+  expect(checksums(DUMP_PAYLOADS.map(({ dump }) => dump).join())).toEqual(checksums(lua.join()));
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
+import { UseLockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./tokens.ts";
 
@@ -26,7 +26,7 @@ function mount(name: string, onTakeOver = (send: () => Promise<Response>) => sen
     const send = () => fetch(url, init);
     return String(init?.body).includes('"steal":true') ? onTakeOver(send) : send();
   });
-  const store = new LockStore({ locks, name, options, idleMs: undefined, onIdle() {} });
+  const store = new UseLockStore({ locks, name, options, idleMs: undefined, onIdle() {} });
   onTestFinished(store.subscribe(() => {}));
   const shows = (state: object) =>
     vi.waitFor(() => expect(store.getSnapshot()).toMatchObject(state), AT_ONCE);

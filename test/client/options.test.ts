@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createClient } from "../../packages/sdk/client/create-client.ts";
-import { extensions } from "../../packages/sdk/client/transport/requests.ts";
+import { extendCalls } from "../../packages/sdk/client/transport/requests.ts";
 import { LIMITS } from "../../packages/service/protocol/index.ts";
 
 const fine = { url: "https://locks.example/api", token: "key" };
@@ -72,8 +72,8 @@ it("forceRelease() sends the fence option in the request body only if it's given
 
 it("batched extend requests stay within the service's limits on body size and lock count", () => {
   const row = (name: string) => ({ name, owner: "o".repeat(128), attemptId: "a".repeat(128), ttlMs: 1000 });
-  const short = extensions(Array.from({ length: 250 }, (_, i) => row(`${i}`)));
-  const long = extensions(Array.from({ length: 30 }, () => row("ü".repeat(512))));
+  const short = extendCalls(Array.from({ length: 250 }, (_, i) => row(`${i}`)));
+  const long = extendCalls(Array.from({ length: 30 }, () => row("ü".repeat(512))));
   for (const { call, count } of [...short, ...long]) {
     expect(new TextEncoder().encode(JSON.stringify(call.body)).length).toBeLessThanOrEqual(LIMITS.bodyBytes);
     expect(count).toBeLessThanOrEqual(LIMITS.names.max);

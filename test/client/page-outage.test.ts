@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
-import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
+import { UseLockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./tokens.ts";
@@ -38,7 +38,7 @@ function openPage(user: string) {
       connections = new AbortController();
     },
     mount(name: string, options: AcquireOptions) {
-      const store = new LockStore({ locks: client, name, options, idleMs: undefined, onIdle() {} });
+      const store = new UseLockStore({ locks: client, name, options, idleMs: undefined, onIdle() {} });
       onTestFinished(store.subscribe(() => {}));
       return store.getSnapshot;
     },

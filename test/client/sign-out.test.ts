@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { isHeldBy, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
-import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
+import { UseLockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./tokens.ts";
 
@@ -26,7 +26,7 @@ it.each([
   await clientOf("bob").acquire(awaited);
   const ann = clientOf("ann", fetch);
   const lease = await ann.acquire(own);
-  const hook = new LockStore({ locks: ann, name: awaited, options: {}, idleMs: undefined, onIdle() {} });
+  const hook = new UseLockStore({ locks: ann, name: awaited, options: {}, idleMs: undefined, onIdle() {} });
   onTestFinished(hook.subscribe(() => {}));
   let watched: readonly WatchedLock[] = [];
   onTestFinished(watchLocks(ann, [awaited], (locks) => (watched = locks)));

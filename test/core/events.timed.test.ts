@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { emitter } from "../../packages/sdk/core/events.ts";
+import { createEmitter } from "../../packages/sdk/core/events.ts";
 import { type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { matchesLock } from "../support/keys.ts";
@@ -212,5 +212,5 @@ onEveryEngine("events", (f) => {
 });
 
 it("emitter() returns undefined if there is no listener", () => {
-  expect(emitter(undefined)).toBeUndefined();
+  expect(createEmitter(undefined)).toBeUndefined();
 });

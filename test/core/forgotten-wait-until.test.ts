@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { createLocksFor } from "../../packages/sdk/core/create-locks.ts";
+import { createLocksForApi } from "../../packages/sdk/core/create-locks.ts";
 import { type LocksOptions, restStore } from "../../packages/sdk/core/index.ts";
 import { createQuorum } from "../../packages/sdk/core/quorum/quorum.ts";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
@@ -28,7 +28,7 @@ onEveryEngine("the missing waitUntil warning on Lambda", (f) => {
   });
   const connect = () => restStore({ url: f.gateway.url, token: TOKEN });
   const createClient = (options: LocksOptions = {}) =>
-    createLocksFor(newMaker(), { store: connect(), ...options });
+    createLocksForApi(newMaker(), { store: connect(), ...options });
 
   /** The queue entry is removed after the call rejects. */
   async function waitInVain(locks: ReturnType<typeof createClient>): Promise<void> {

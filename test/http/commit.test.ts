@@ -5,7 +5,7 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { current, storeOf } from "../support/mixed-versions.ts";
+import { currentVersion, storeOf } from "../support/mixed-versions.ts";
 import { headersForAnn } from "./app.ts";
 
 // Tests `commit()` and nested wrappers with fetch handlers. See adapters/commit.test.ts for other frameworks.
@@ -33,7 +33,7 @@ function callerOf(route: Route) {
 
 onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   const wrap = (handler: Route, options: Options = {}): Route =>
-    idempotent(handler, { store: storeOf(current, fixture), ...options });
+    idempotent(handler, { store: storeOf(currentVersion, fixture), ...options });
   const byUser: Options = { scope: (request) => request.headers.get("user") };
 
   /** A handler whose first run hangs past the key's expiration. */
@@ -157,7 +157,7 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   it("Hono's idempotency() doesn't replay a response that came from another wrapped route", async () => {
     const receipt = wrap(async () => new Response("receipt"), byUser);
     const app = new Hono().use(
-      idempotency({ store: storeOf(current, fixture), scope: () => "everybody" }),
+      idempotency({ store: storeOf(currentVersion, fixture), scope: () => "everybody" }),
       async (c) => receipt(new Request("http://app/receipt", { method: "POST", headers: c.req.raw.headers })),
     );
     const send = callerOf(async (request) => app.fetch(request));

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { lockService, type RequestEvent } from "../../packages/service/server/index.ts";
-import { AS_OPERATOR, OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
+import { OPERATOR_KEY, OPERATOR_REQUEST_INIT } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { headersForAnn } from "./app.ts";
 
@@ -62,7 +62,7 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
       event.type === "request" && routes.push((event as RequestEvent).route);
     const app = new other.Hono();
     app.route("/locks", lockService({ redis: redis(), operatorKey: OPERATOR_KEY, onEvent, history: false }));
-    expect((await app.request("/locks/v1/locks/a", AS_OPERATOR)).status).toBe(200);
+    expect((await app.request("/locks/v1/locks/a", OPERATOR_REQUEST_INIT)).status).toBe(200);
     expect(routes).toEqual(["/locks/v1/locks/{name}"]);
   });
 });

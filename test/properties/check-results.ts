@@ -90,5 +90,5 @@ export function splitBytes(bytes: Uint8Array, positions: readonly number[]): Uin
   return ends.map((end, i) => bytes.slice(ends[i - 1] ?? 0, end));
 }
 
-/** Split positions for `cut`. */
+/** Split positions for `splitBytes`. */
 export const splitPositions: fc.Arbitrary<number[]> = fc.array(fc.nat({ max: 5000 }), { maxLength: 30 });

@@ -2,7 +2,7 @@ import slotOf from "cluster-key-slot";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
-import { buildKeys, parseName } from "../../packages/sdk/core/names.ts";
+import { buildLockKeys, parseLockName } from "../../packages/sdk/core/names.ts";
 import { anything, names, namespaces, strings } from "./arbitraries.ts";
 import { namedLockCalls } from "./calls.ts";
 
@@ -74,11 +74,11 @@ const pairs: fc.Arbitrary<Pair> = fc.oneof(
 const slots = (keys: Iterable<string>) => new Set([...keys].map((key) => slotOf(bytesOf(key))));
 
 describe("P11 lock names and Redis keys", () => {
-  it("a simple name appears unescaped in its key, and parseName recovers any name from its key", () => {
-    expect(buildKeys("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
+  it("a simple name appears unescaped in its key, and parseLockName recovers any name from its key", () => {
+    expect(buildLockKeys("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
     fc.assert(
       fc.property(namespaces, names, (namespace, name) => {
-        expect(parseName(namespace, buildKeys(namespace, name)[0] ?? "")).toBe(name);
+        expect(parseLockName(namespace, buildLockKeys(namespace, name)[0] ?? "")).toBe(name);
       }),
     );
   });

@@ -2,25 +2,25 @@ import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { lockService, type ServiceEvent } from "../../packages/service/server/index.ts";
-import { Batch } from "../../packages/service/server/instance/batch.ts";
+import { CommandBatch } from "../../packages/service/server/instance/batch.ts";
 import { RedisClient } from "../../packages/service/server/instance/client.ts";
 import type { Service } from "../../packages/service/server/instance/service.ts";
 import {
-  AS_OPERATOR,
   createReaderHeaders,
   expectProblem,
   lockApp,
   OPERATOR_KEY,
+  OPERATOR_REQUEST_INIT,
   send,
   sendAndWait,
   WAIT_OPTIONS,
 } from "../../packages/service/server/test-service.ts";
 import { serve } from "../support/serve.ts";
-import { testSrh } from "../support/srh.ts";
+import { useMockRestServer } from "../support/srh.ts";
 
 // Tests the lock service on a self-hosted REST server, which has no event streams.
 
-const srh = testSrh();
+const srh = useMockRestServer();
 const NEW_KEY = { body: { label: "reader", scopes: ["locks:read"] } };
 const WAKE_UPS = { body: { channel: `wake:${"w".repeat(22)}` } };
 
@@ -36,7 +36,7 @@ function startService(url = srh().url) {
 }
 
 async function follow(app: Hono) {
-  const { status, body } = await app.request("/v1/events", AS_OPERATOR);
+  const { status, body } = await app.request("/v1/events", OPERATOR_REQUEST_INIT);
   expect(status).toBe(200);
   const stop = new AbortController();
   const chunks: Uint8Array[] = [];
@@ -185,7 +185,7 @@ test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
 );
 
 test("a batched GET or SET NX whose reply is QUEUED fails without affecting the rest of the batch", async () => {
-  const { redis } = new Batch({ redis: new RedisClient(srh()) } as Service);
+  const { redis } = new CommandBatch({ redis: new RedisClient(srh()) } as Service);
   for (const lost of [() => redis.get("lost"), () => redis.set("lost", "1", { nx: true })]) {
     srh().collideNext(([, key]) => key === "lost");
     expect(await Promise.allSettled([lost(), redis.get("other")])).toMatchObject([

@@ -3,19 +3,19 @@ import { inspect } from "node:util";
 
 /** One attempt at a test, including its hooks. In CI, a failing real-time test is retried once. */
 interface TestAttempt {
-  readonly test: string;
+  readonly testName: string;
   state: "running" | "passed" | "failed";
   /** Unhandled rejections and exceptions raised during this attempt. */
-  readonly unhandled: unknown[];
+  readonly unhandledErrors: unknown[];
   readonly cleanups: (() => void)[];
 }
 
 // Files that share a process may load this module more than once.
 const STORAGE_KEY = Symbol.for("holdfast.test.tries");
-const shared = globalThis as { [STORAGE_KEY]?: AsyncLocalStorage<TestAttempt> };
-shared[STORAGE_KEY] ??= watchUnhandledErrors();
+const globalScope = globalThis as { [STORAGE_KEY]?: AsyncLocalStorage<TestAttempt> };
+globalScope[STORAGE_KEY] ??= watchUnhandledErrors();
 /** Tracks which attempt started the current code, across promises and timers. */
-const attemptStorage = shared[STORAGE_KEY];
+const attemptStorage = globalScope[STORAGE_KEY];
 
 // Tests may replace the global `setImmediate`.
 const { setImmediate } = globalThis;
@@ -29,18 +29,18 @@ const { setImmediate } = globalThis;
  *   is already reported. Otherwise, the run would fail even if the retry passed.
  */
 export async function runAttempt(
-  test: string,
-  run: () => Promise<void>,
+  testName: string,
+  runTest: () => Promise<void>,
   hasFailed: () => boolean,
 ): Promise<void> {
-  const current: TestAttempt = { test, state: "running", unhandled: [], cleanups: [] };
-  await attemptStorage.run(current, run);
+  const attempt: TestAttempt = { testName, state: "running", unhandledErrors: [], cleanups: [] };
+  await attemptStorage.run(attempt, runTest);
   // Node reports unhandled rejections after the current tick's microtasks.
   await new Promise((resolve) => setImmediate(resolve));
-  current.state = hasFailed() || current.unhandled.length > 0 ? "failed" : "passed";
-  const cleanups = current.cleanups.splice(0);
-  if (current.state === "failed") for (const cleanup of cleanups) attemptStorage.run(current, cleanup);
-  if (current.unhandled.length > 0) throw new AggregateError(current.unhandled);
+  attempt.state = hasFailed() || attempt.unhandledErrors.length > 0 ? "failed" : "passed";
+  const cleanups = attempt.cleanups.splice(0);
+  if (attempt.state === "failed") for (const cleanup of cleanups) attemptStorage.run(attempt, cleanup);
+  if (attempt.unhandledErrors.length > 0) throw new AggregateError(attempt.unhandledErrors);
 }
 
 /**
@@ -48,29 +48,31 @@ export async function runAttempt(
  * as in `beforeAll`.
  */
 export function onAttemptFailure(cleanup: () => void): void {
-  const current = attemptStorage.getStore();
-  if (current?.state === "running") current.cleanups.push(cleanup);
-  else if (current?.state === "failed") queueMicrotask(cleanup);
+  const attempt = attemptStorage.getStore();
+  if (attempt?.state === "running") attempt.cleanups.push(cleanup);
+  else if (attempt?.state === "failed") queueMicrotask(cleanup);
 }
 
 function watchUnhandledErrors(): AsyncLocalStorage<TestAttempt> {
   const storage = new AsyncLocalStorage<TestAttempt>();
-  const events: NodeJS.EventEmitter = process;
+  const processEvents: NodeJS.EventEmitter = process;
   for (const event of ["unhandledRejection", "uncaughtException"]) {
     const listener = (error: unknown, origin: unknown) => {
-      const owner = storage.getStore();
-      if (owner?.state === "running") {
-        owner.unhandled.push(new Error(`${event}: ${describeError(error)}`, { cause: error }));
-      } else if (owner?.state === "failed") {
-        process.stderr.write(`Left behind by a failed try of "${owner.test}": ${describeError(error)}\n`);
+      const owningAttempt = storage.getStore();
+      if (owningAttempt?.state === "running") {
+        owningAttempt.unhandledErrors.push(new Error(`${event}: ${describeError(error)}`, { cause: error }));
+      } else if (owningAttempt?.state === "failed") {
+        process.stderr.write(
+          `Left behind by a failed try of "${owningAttempt.testName}": ${describeError(error)}\n`,
+        );
       } else {
         // Vitest only reports the error if there are no other listeners.
-        events.off(event, listener);
-        events.emit(event, error, origin);
-        events.on(event, listener);
+        processEvents.off(event, listener);
+        processEvents.emit(event, error, origin);
+        processEvents.on(event, listener);
       }
     };
-    events.on(event, listener);
+    processEvents.on(event, listener);
   }
   return storage;
 }

@@ -4,24 +4,24 @@ import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 /** What happens to an endless body. A stalled reader stops after the first chunk. */
-export interface Backlog {
+export interface UnreadBodyOptions {
   readonly wrapper: "lockedResponse" | "lockRoute";
   readonly chunkBytes: number;
   readonly reader: "unread" | "stalled";
 }
 
-const HOLD_MS = 240_000;
+const KEEP_REQUEST_OPEN_MS = 240_000;
 
 /** Keeps the bodies from being garbage-collected. */
-const responses: Response[] = [];
+const retainedResponses: Response[] = [];
 let chunks = 0;
 
-async function respond({ wrapper, chunkBytes }: Backlog): Promise<Response> {
+async function createLockedResponse({ wrapper, chunkBytes }: UnreadBodyOptions): Promise<Response> {
   // The request stays open, so it needs no help from `waitUntil`.
   const locks = createLocks({ store: memoryStore(), waitUntil: () => {} });
-  const pull = (body: ReadableStreamDefaultController) => {
+  const pull = (controller: ReadableStreamDefaultController) => {
     chunks++;
-    body.enqueue(new Uint8Array(chunkBytes).fill(1));
+    controller.enqueue(new Uint8Array(chunkBytes).fill(1));
   };
   const handler = () => new Response(new ReadableStream({ pull }));
   if (wrapper === "lockedResponse") return lockedResponse(locks, "export", handler);
@@ -29,13 +29,13 @@ async function respond({ wrapper, chunkBytes }: Backlog): Promise<Response> {
 }
 
 export default new Hono()
-  .get("/progress", (c) => c.json({ bodies: responses.length, chunks }))
+  .get("/progress", (c) => c.json({ bodies: retainedResponses.length, chunks }))
   .post("/backlog", async (c) => {
-    const backlog = await c.req.json<Backlog>();
-    const response = await respond(backlog);
-    if (backlog.reader === "stalled") await response.body?.getReader().read();
-    responses.push(response);
+    const bodyOptions = await c.req.json<UnreadBodyOptions>();
+    const response = await createLockedResponse(bodyOptions);
+    if (bodyOptions.reader === "stalled") await response.body?.getReader().read();
+    retainedResponses.push(response);
     // In a Worker, a body's timers end with its request.
-    await new Promise((resolve) => setTimeout(resolve, HOLD_MS));
+    await new Promise((resolve) => setTimeout(resolve, KEEP_REQUEST_OPEN_MS));
     return c.body(null);
   });

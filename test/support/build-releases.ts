@@ -22,11 +22,11 @@ import { RELEASE_COMMITS, type ReleaseName } from "../releases/commits.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 export const RELEASED_LIBRARIES = join(ROOT, "test/releases/interop/libraries/node_modules");
 /** Located under the releases' dependencies so imports resolve to them. */
-const CACHE = join(RELEASED_LIBRARIES, ".released");
-const SOURCES = join(ROOT, "node_modules/.released");
+const BUILD_CACHE_DIR = join(RELEASED_LIBRARIES, ".released");
+const SOURCES_CACHE_DIR = join(ROOT, "node_modules/.released");
 
 /** The modules to build for each release, with their old and current import paths. */
-const PARTS: Readonly<Record<string, readonly string[]>> = {
+const IMPORT_PATHS_BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   core: ["@holdfast/core", "@holdfast/core/commands", "holdfast", "holdfast/commands"],
   cron: ["@holdfast/cron", "holdfast/cron"],
   client: ["@holdfast/client", "@holdfast/client/cron", "holdfast/client", "holdfast/client/cron"],
@@ -36,13 +36,13 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
 /** The testable releases. Empty in a clone without history. */
 export const RELEASES: readonly { name: ReleaseName; commit: string }[] = Object.entries(RELEASE_COMMITS)
   .map(([name, commit]) => ({ name: name as ReleaseName, commit }))
-  .filter(({ commit }) => isInClone(commit));
+  .filter(({ commit }) => isCommitInClone(commit));
 if (RELEASES.length < Object.keys(RELEASE_COMMITS).length)
   console.error(
     "NOT RUN: tests against released versions, because this clone has no history. Run `git fetch --unshallow`.",
   );
 
-export function isInClone(commit: string): boolean {
+export function isCommitInClone(commit: string): boolean {
   try {
     execFileSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT, stdio: "ignore" });
     return true;
@@ -53,53 +53,55 @@ export function isInClone(commit: string): boolean {
 
 /** Extracts a release's sources and links its dependencies from this workspace. */
 export function releaseSources(commit: string): string {
-  const folder = join(SOURCES, commit);
+  const folder = join(SOURCES_CACHE_DIR, commit);
   if (existsSync(folder)) return folder;
-  mkdirSync(SOURCES, { recursive: true });
-  const unfinished = mkdtempSync(join(SOURCES, "."));
+  mkdirSync(SOURCES_CACHE_DIR, { recursive: true });
+  const tempFolder = mkdtempSync(join(SOURCES_CACHE_DIR, "."));
   const archive = execFileSync("git", ["archive", commit], { cwd: ROOT, maxBuffer: 1 << 30 });
-  execFileSync("tar", ["-x", "-C", unfinished], { input: archive });
-  symlinkSync(RELEASED_LIBRARIES, join(unfinished, "node_modules"));
-  if (isWorkspace(unfinished)) {
+  execFileSync("tar", ["-x", "-C", tempFolder], { input: archive });
+  symlinkSync(RELEASED_LIBRARIES, join(tempFolder, "node_modules"));
+  if (hasWorkspaceLayout(tempFolder)) {
     // The linked Lua isn't committed. Generating it requires tsx because Node won't run TypeScript under
     // `node_modules`.
-    const cwd = join(unfinished, "scripts");
+    const cwd = join(tempFolder, "scripts");
     symlinkSync(join(ROOT, "scripts/node_modules"), join(cwd, "node_modules"));
     execFileSync(process.execPath, ["--import=tsx", "lua.ts"], { cwd });
   }
-  return publish(unfinished, folder);
+  return moveIntoPlace(tempFolder, folder);
 }
 
 /** Whether a release uses the current layout: private packages published as one. */
-function isWorkspace(sources: string): boolean {
-  return existsSync(join(sources, "packages/sdk/package.json"));
+function hasWorkspaceLayout(sourcesFolder: string): boolean {
+  return existsSync(join(sourcesFolder, "packages/sdk/package.json"));
 }
 
 /** Maps a release's public import paths and private package exports to source files. */
 export async function importsOf(commit: string): Promise<Record<string, string>> {
-  const sources = releaseSources(commit);
-  const packages = join(sources, "packages");
-  const inner = Object.entries(isWorkspace(sources) ? workspaceExports(packages) : {});
-  const files = inner.map(([name, file]) => [name, join(packages, file)]);
-  return { ...(await entriesOf(commit)), ...Object.fromEntries(files) };
+  const sourcesFolder = releaseSources(commit);
+  const packagesFolder = join(sourcesFolder, "packages");
+  const privateExports = Object.entries(
+    hasWorkspaceLayout(sourcesFolder) ? workspaceExports(packagesFolder) : {},
+  );
+  const privateExportFiles = privateExports.map(([name, file]) => [name, join(packagesFolder, file)]);
+  return { ...(await entriesOf(commit)), ...Object.fromEntries(privateExportFiles) };
 }
 
 /** Maps a release's public import paths to source files. */
 export async function entriesOf(commit: string): Promise<Record<string, string>> {
-  const sources = releaseSources(commit);
-  if (!existsSync(join(sources, "packages/core"))) {
-    const entries = isWorkspace(sources)
-      ? entriesIn(join(sources, "packages"))
-      : await listedEntries(sources);
+  const sourcesFolder = releaseSources(commit);
+  if (!existsSync(join(sourcesFolder, "packages/core"))) {
+    const entries = hasWorkspaceLayout(sourcesFolder)
+      ? entriesIn(join(sourcesFolder, "packages"))
+      : await readEntryPoints(sourcesFolder);
     return Object.fromEntries(
       Object.entries(entries).map(([subpath, file]) => [
         join("holdfast", subpath),
-        join(sources, "packages", file),
+        join(sourcesFolder, "packages", file),
       ]),
     );
   }
   // The first releases were published as several packages.
-  const entries = globSync(join(sources, "packages/*/")).flatMap((folder) => {
+  const entries = globSync(join(sourcesFolder, "packages/*/")).flatMap((folder) => {
     const { name, exports = {} } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     return Object.keys(exports).map((subpath) => [
       join(name, subpath),
@@ -109,36 +111,38 @@ export async function entriesOf(commit: string): Promise<Record<string, string>>
   return Object.fromEntries(entries.filter(([, file = ""]) => existsSync(file)));
 }
 
-async function listedEntries(sources: string): Promise<Record<string, string>> {
+async function readEntryPoints(sourcesFolder: string): Promise<Record<string, string>> {
   // Node won't run TypeScript under `node_modules`.
-  const code = stripTypeScriptTypes(readFileSync(join(sources, "scripts/package/entries.ts"), "utf8"));
+  const code = stripTypeScriptTypes(readFileSync(join(sourcesFolder, "scripts/package/entries.ts"), "utf8"));
   return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).ENTRIES;
 }
 
 /** Returns the folder containing a release's modules. The first call builds them, which takes a few seconds. */
 export async function releaseFolder(commit: string): Promise<string> {
-  const folder = join(CACHE, commit);
+  const folder = join(BUILD_CACHE_DIR, commit);
   if (existsSync(folder)) return folder;
-  mkdirSync(CACHE, { recursive: true });
-  const unfinished = mkdtempSync(join(CACHE, "."));
-  await build(await importsOf(commit), unfinished);
-  return publish(unfinished, folder);
+  mkdirSync(BUILD_CACHE_DIR, { recursive: true });
+  const tempFolder = mkdtempSync(join(BUILD_CACHE_DIR, "."));
+  await bundleRelease(await importsOf(commit), tempFolder);
+  return moveIntoPlace(tempFolder, folder);
 }
 
-function publish(unfinished: string, folder: string): string {
+function moveIntoPlace(tempFolder: string, folder: string): string {
   try {
-    renameSync(unfinished, folder);
+    renameSync(tempFolder, folder);
   } catch (error) {
     // Another process may have finished first.
     if (!existsSync(folder)) throw error;
-    rmSync(unfinished, { recursive: true });
+    rmSync(tempFolder, { recursive: true });
   }
   return folder;
 }
 
-async function build(entries: Readonly<Record<string, string>>, folder: string): Promise<void> {
+async function bundleRelease(entries: Readonly<Record<string, string>>, folder: string): Promise<void> {
   const bundle = await rolldown({
-    input: Object.fromEntries(Object.keys(PARTS).map((part) => [part, `\0${part}`])),
+    input: Object.fromEntries(
+      Object.keys(IMPORT_PATHS_BY_MODULE).map((moduleName) => [moduleName, `\0${moduleName}`]),
+    ),
     platform: "neutral",
     logLevel: "silent",
     tsconfig: false,
@@ -151,7 +155,7 @@ async function build(entries: Readonly<Record<string, string>>, folder: string):
         },
         load: (id) =>
           id.startsWith("\0")
-            ? PARTS[id.slice(1)]
+            ? IMPORT_PATHS_BY_MODULE[id.slice(1)]
                 ?.filter((path) => path in entries)
                 .map((path) => `export * from ${JSON.stringify(entries[path])};`)
                 .join("\n")

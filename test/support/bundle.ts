@@ -2,7 +2,7 @@ import { type Plugin, rolldown } from "rolldown";
 import { ENTRIES, PACKAGES } from "../../scripts/package/entries.ts";
 
 /** Resolves the package to its sources, as Vitest does. */
-const packageSources: Plugin = {
+const packageSourcesPlugin: Plugin = {
   name: "package-sources",
   resolveId(id) {
     const source = /^holdfast(?=\/|$)/.test(id) ? ENTRIES[id.replace("holdfast", ".")] : undefined;
@@ -11,7 +11,7 @@ const packageSources: Plugin = {
 };
 
 /** Resolves the package to its build output, as imports from the repository root do. */
-const builtPackage: Plugin = {
+const builtPackagePlugin: Plugin = {
   name: "built-package",
   resolveId(id) {
     return /^holdfast(?=\/|$)/.test(id) ? this.resolve(id, `${PACKAGES}/../package.json`) : null;
@@ -26,14 +26,14 @@ const builtPackage: Plugin = {
 export async function bundleApp(
   input: string,
   platform: "neutral" | "node" | "browser" = "neutral",
-  from: "sources" | "build" = "sources",
+  resolveFrom: "sources" | "build" = "sources",
 ): Promise<string> {
   const build = await rolldown({
     input,
     platform,
     logLevel: "silent",
     resolve: { mainFields: ["module", "main"] },
-    plugins: [from === "build" ? builtPackage : packageSources],
+    plugins: [resolveFrom === "build" ? builtPackagePlugin : packageSourcesPlugin],
   });
   try {
     const { output } = await build.generate({ format: "esm", codeSplitting: false });

@@ -1,12 +1,12 @@
 import { expect } from "vitest";
 import { createRandom } from "../../packages/dev/testing/random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { isRefusal, type Version } from "./mixed-versions.ts";
+import { isDataRejection, type Version } from "./mixed-versions.ts";
 
 /** Enough capacity for all clients as readers, or one writer. */
-export const CAPACITY = 6;
+export const LOCK_CAPACITY = 6;
 
-/** A way to acquire the lock, and how much of `CAPACITY` it uses. */
+/** A way to acquire the lock, and how much of `LOCK_CAPACITY` it uses. */
 export interface AcquireStrategy {
   readonly weight: number;
   acquire(locks: Locks, name: string): Promise<Lease | null>;
@@ -21,7 +21,7 @@ export interface ContentionOptions {
 }
 
 /** Clients per version and acquisitions per client. */
-const [CLIENTS, ROUNDS] = [3, 5];
+const [CLIENTS_PER_VERSION, ROUNDS_PER_CLIENT] = [3, 5];
 
 /**
  * Has clients from multiple versions repeatedly acquire the same lock. They must never exceed its capacity, and each
@@ -29,10 +29,10 @@ const [CLIENTS, ROUNDS] = [3, 5];
  *
  * @returns The number of leases each version acquired.
  */
-export async function contend({
+export async function runContention({
   versions,
   name,
-  strategies: ways,
+  strategies,
   locksOf,
 }: ContentionOptions): Promise<number[]> {
   let [heldWeight, maxFence] = [0, 0];
@@ -40,17 +40,17 @@ export async function contend({
     const random = createRandom(1, label);
     const locks = locksOf(version);
     let leaseCount = 0;
-    for (let round = 0; round < ROUNDS; round++) {
-      const { weight, acquire: take } = random.pick(ways);
+    for (let round = 0; round < ROUNDS_PER_CLIENT; round++) {
+      const { weight, acquire } = random.pick(strategies);
       const fenceBefore = maxFence;
-      const lease = await take(locks, name).catch((error) => {
-        if (version === versions.at(-1) || !isRefusal(error)) throw error;
+      const lease = await acquire(locks, name).catch((error) => {
+        if (version === versions.at(-1) || !isDataRejection(error)) throw error;
         return null;
       });
       if (!lease) continue;
       leaseCount++;
       heldWeight += weight;
-      expect(heldWeight).toBeLessThanOrEqual(CAPACITY);
+      expect(heldWeight).toBeLessThanOrEqual(LOCK_CAPACITY);
       expect(lease.fence).toBeGreaterThan(fenceBefore);
       maxFence = Math.max(maxFence, lease.fence);
       if (random.chance(0.5)) await lease.extend();
@@ -61,8 +61,10 @@ export async function contend({
   };
   return Promise.all(
     versions.map(async (version) => {
-      const counts = Array.from({ length: CLIENTS }, (_, i) => runClient(version, `${version.name} ${i}`));
-      return (await Promise.all(counts)).reduce((sum, leaseCount) => sum + leaseCount, 0);
+      const leaseCounts = Array.from({ length: CLIENTS_PER_VERSION }, (_, i) =>
+        runClient(version, `${version.name} ${i}`),
+      );
+      return (await Promise.all(leaseCounts)).reduce((sum, leaseCount) => sum + leaseCount, 0);
     }),
   );
 }

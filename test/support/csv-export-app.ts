@@ -5,20 +5,22 @@ import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { type RunningServer, serve } from "./serve.ts";
 
 /** One chunk per row, which is the worst case for anything that handles each chunk. */
-function exportRows(count: number): Response {
+function exportRows(rowCount: number): Response {
   const encoder = new TextEncoder();
-  let row = 0;
+  let rowNumber = 0;
   return new Response(
     new ReadableStream({
-      pull: (body) =>
-        row++ < count ? body.enqueue(encoder.encode(`${row},2026-01-01,19.99,paid\n`)) : body.close(),
+      pull: (controller) =>
+        rowNumber++ < rowCount
+          ? controller.enqueue(encoder.encode(`${rowNumber},2026-01-01,19.99,paid\n`))
+          : controller.close(),
     }),
   );
 }
 
 /** Serves the same CSV export at `/unwrapped`, `/lockedResponse`, and `/lockRoute`. */
-export function serveExport(locks: Locks, rows: number): Promise<RunningServer> {
-  const handler = () => exportRows(rows);
+export function serveExport(locks: Locks, rowCount: number): Promise<RunningServer> {
+  const handler = () => exportRows(rowCount);
   const app = new Hono()
     .get("/unwrapped", handler)
     .get("/lockedResponse", () => lockedResponse(locks, "export", handler))

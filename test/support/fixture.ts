@@ -60,7 +60,7 @@ export interface Backend<G> {
 
 /** Runs lock tests on a real engine, using virtual or real time depending on the Vitest project. */
 export function onEveryEngine(title: string, tests: (fixture: Fixture) => void): void {
-  if (inject("time") === "virtual") onBackend(`${title} [virtual time]`, startVirtualBackend, tests);
+  if (inject("time") === "virtual") describeOnBackend(`${title} [virtual time]`, startVirtualBackend, tests);
   else onRealEngine(title, tests);
 }
 
@@ -68,7 +68,7 @@ export function onEveryEngine(title: string, tests: (fixture: Fixture) => void):
 export function onRealEngine(title: string, tests: (fixture: Fixture<Gateway>) => void): void {
   // `npm test` installs redis-server or warns that these tests can't run. In CI, they fail without it.
   for (const engine of engines())
-    onBackend(`${title} [${engine.name}]`, () => startRealBackend(engine), tests);
+    describeOnBackend(`${title} [${engine.name}]`, () => startRealBackend(engine), tests);
 }
 
 async function startVirtualBackend(): Promise<Backend<LockGateway>> {
@@ -98,15 +98,15 @@ export async function startRealBackend(engine: TestEngine): Promise<Backend<Gate
   };
 }
 
-function onBackend<G extends LockGateway>(
+function describeOnBackend<G extends LockGateway>(
   title: string,
-  start: () => Promise<Backend<G>>,
+  startBackend: () => Promise<Backend<G>>,
   tests: (fixture: Fixture<G>) => void,
 ): void {
   describe(title, () => {
     let backend: Backend<G> | undefined;
     beforeAll(async () => {
-      backend = await start();
+      backend = await startBackend();
     });
     afterEach(() => backend?.gateway.faults.clear());
     afterAll(() => backend?.stop());
@@ -114,7 +114,7 @@ function onBackend<G extends LockGateway>(
       if (!backend) throw new Error("the gateway exists only while tests run");
       return backend;
     };
-    const client = (options?: ClientOptions) => connect(requireBackend().gateway, options);
+    const client = (options?: ClientOptions) => createClient(requireBackend().gateway, options);
     const name = () => `name-${++nameCounter}`;
     tests({
       get gateway() {
@@ -123,13 +123,13 @@ function onBackend<G extends LockGateway>(
       client,
       warmClient: async (options) => warmUp(client(options), name()),
       name,
-      deliver: ({ url, method, body }) => post(url, method, body),
+      deliver: ({ url, method, body }) => resendRequest(url, method, body),
       restartEngine: () => requireBackend().restart(),
     });
   });
 }
 
-function connect(
+function createClient(
   gateway: LockGateway,
   { fetch, timeoutMs = 2000, clock = systemClock, ...options }: ClientOptions = {},
 ): Client {
@@ -165,7 +165,7 @@ async function warmUp(client: Client, name: string): Promise<Client> {
   return client;
 }
 
-async function post(url: string, method: string, body: string): Promise<void> {
+async function resendRequest(url: string, method: string, body: string): Promise<void> {
   const headers = { authorization: `Bearer ${TOKEN}`, "content-type": "application/json" };
   const response = await fetch(url, { method, headers, body });
   const text = await response.text();
@@ -175,14 +175,14 @@ async function post(url: string, method: string, body: string): Promise<void> {
 
 /** The system clocks with an offset, to simulate a paused process or a changed wall clock. */
 export function adjustableClock(): Clock & { freeze(ms: number): void; jumpWall(ms: number): void } {
-  let frozenMs = 0;
+  let pausedMs = 0;
   let wallOffsetMs = 0;
   return {
     ...systemClock,
-    now: () => systemClock.now() + frozenMs,
-    wall: () => systemClock.wall() + frozenMs + wallOffsetMs,
+    now: () => systemClock.now() + pausedMs,
+    wall: () => systemClock.wall() + pausedMs + wallOffsetMs,
     freeze: (ms) => {
-      frozenMs += ms;
+      pausedMs += ms;
     },
     jumpWall: (ms) => {
       wallOffsetMs += ms;

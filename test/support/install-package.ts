@@ -7,10 +7,10 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-const execute = promisify(execFile);
+const execFileAsync = promisify(execFile);
 /** Workspace folders to search for installed libraries. */
 const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
-  .flatMap((folders) => globSync(folders, { cwd: ROOT }))
+  .flatMap((folderGlob) => globSync(folderGlob, { cwd: ROOT }))
   .concat(".");
 
 let unpackedPath: Promise<string> | undefined;
@@ -20,19 +20,19 @@ let unpackedPath: Promise<string> | undefined;
  * this workspace. Build the package first.
  */
 export async function installPackage(folder: string, libraries: readonly string[] = []): Promise<void> {
-  unpackedPath ??= unpack();
-  const modules = join(folder, "node_modules");
+  unpackedPath ??= packAndExtract();
+  const nodeModules = join(folder, "node_modules");
   // Copy instead of linking, because Node resolves dependencies from a file's real path.
-  await cp(await unpackedPath, join(modules, "holdfast"), { recursive: true });
-  await mkdir(join(modules, ".bin"), { recursive: true });
+  await cp(await unpackedPath, join(nodeModules, "holdfast"), { recursive: true });
+  await mkdir(join(nodeModules, ".bin"), { recursive: true });
   for (const [command, file] of [
     ["holdfast", "cli"],
     ["holdfast-gateway", "gateway-cli"],
   ] as const)
-    await symlink(`../holdfast/dist/${file}.js`, join(modules, ".bin", command));
+    await symlink(`../holdfast/dist/${file}.js`, join(nodeModules, ".bin", command));
   for (const name of libraries) {
-    await mkdir(dirname(join(modules, name)), { recursive: true });
-    await symlink(await installedPath(name), join(modules, name));
+    await mkdir(dirname(join(nodeModules, name)), { recursive: true });
+    await symlink(await installedPath(name), join(nodeModules, name));
   }
 }
 
@@ -44,16 +44,16 @@ export async function installedPath(name: string): Promise<string> {
   throw new Error(`${name} is not installed in ${WORKSPACES.join(", ")}`);
 }
 
-async function unpack(): Promise<string> {
+async function packAndExtract(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-packed-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  const { stdout } = await execute(
+  const { stdout } = await execFileAsync(
     "npm",
     ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder],
     { cwd: ROOT },
   );
-  await execute("tar", ["-xzf", stdout.trim(), "--no-same-owner"], { cwd: folder });
-  await execute("chmod", ["+x", "package/dist/cli.js", "package/dist/gateway-cli.js"], {
+  await execFileAsync("tar", ["-xzf", stdout.trim(), "--no-same-owner"], { cwd: folder });
+  await execFileAsync("chmod", ["+x", "package/dist/cli.js", "package/dist/gateway-cli.js"], {
     cwd: folder,
   });
   return join(folder, "package");

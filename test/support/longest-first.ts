@@ -13,11 +13,13 @@ const SLOW_FILES = [
 ];
 
 /** Starts slow files first so they don't run alone at the end. Without cached durations, Vitest sorts by file size. */
-export class LongestFirst extends BaseSequencer {
+export class SlowFilesFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const group = ({ project }: TestSpecification) => project.config.sequence.groupOrder;
-    const rank = ({ moduleId }: TestSpecification) =>
+    const groupOrderOf = ({ project }: TestSpecification) => project.config.sequence.groupOrder;
+    const slowFirstRank = ({ moduleId }: TestSpecification) =>
       SLOW_FILES.some((path) => moduleId.endsWith(path)) ? 0 : 1;
-    return (await super.sort(files)).sort((a, b) => group(a) - group(b) || rank(a) - rank(b));
+    return (await super.sort(files)).sort(
+      (a, b) => groupOrderOf(a) - groupOrderOf(b) || slowFirstRank(a) - slowFirstRank(b),
+    );
   }
 }

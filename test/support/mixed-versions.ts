@@ -21,7 +21,7 @@ export interface Version {
   readonly hono: typeof hono & typeof middleware;
 }
 
-export const current: Version = {
+export const currentVersion: Version = {
   name: "current",
   core: { ...core, ...commands },
   cron,
@@ -33,32 +33,34 @@ export const current: Version = {
  * Prerelease 2 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it would
  * on Redis and Valkey.
  */
-function withoutKeyLocking(released: Version["core"]): Version["core"] {
+function withoutKeyLocking(releasedCore: Version["core"]): Version["core"] {
   const restStore: typeof core.restStore = (options) => {
-    const store = released.restStore(options);
-    return { ...store, run: (script, ...call) => store.run({ ...script, plain: true }, ...call) };
+    const store = releasedCore.restStore(options);
+    return { ...store, run: (script, ...runArgs) => store.run({ ...script, plain: true }, ...runArgs) };
   };
-  return { ...released, restStore };
+  return { ...releasedCore, restStore };
 }
 
 export const releases: readonly Version[] = await Promise.all(
   RELEASES.map(async ({ name, commit }) => {
     const folder = await releaseFolder(commit);
-    const load = (part: string) => import(pathToFileURL(join(folder, `${part}.js`)).href);
-    const [core, cron, client, hono] = await Promise.all(["core", "cron", "client", "hono"].map(load));
+    const importModule = (moduleName: string) => import(pathToFileURL(join(folder, `${moduleName}.js`)).href);
+    const [core, cron, client, hono] = await Promise.all(
+      ["core", "cron", "client", "hono"].map(importModule),
+    );
     return { name, core: name === "prerelease 2" ? withoutKeyLocking(core) : core, cron, client, hono };
   }),
 );
 
 /** Two versions on one database, where `first` wrote before `second` started. */
-export interface Meeting {
+export interface VersionPair {
   readonly first: Version;
   readonly second: Version;
   /**
-   * Runs `work`, in which the second version uses the first version's data. The current version must read all of a
+   * Runs `fn`, in which the second version uses the first version's data. The current version must read all of a
    * release's data. A release may reject the current version's data with a clear error, but must never misread it.
    */
-  opens(work: () => Promise<void>): Promise<void>;
+  allowingRejection(fn: () => Promise<void>): Promise<void>;
   /**
    * Whether the second version may wait despite free capacity. A release may wait for the current version's permits or
    * read locks to end.
@@ -67,49 +69,60 @@ export interface Meeting {
 }
 
 /** Pairs each release with the current version in both upgrade and rollback order. */
-export const meetings: readonly (readonly [title: string, Meeting])[] = releases.flatMap((release) =>
+export const versionPairs: readonly (readonly [title: string, VersionPair])[] = releases.flatMap((release) =>
   [
-    { first: release, second: current, opens: (work: () => Promise<void>) => work(), mayWait: false },
-    { first: current, second: release, opens: unlessRefused, mayWait: true },
-  ].map((meeting) => [`${meeting.first.name}, then ${meeting.second.name}`, meeting] as const),
+    {
+      first: release,
+      second: currentVersion,
+      allowingRejection: (fn: () => Promise<void>) => fn(),
+      mayWait: false,
+    },
+    { first: currentVersion, second: release, allowingRejection: ignoreRejectedData, mayWait: true },
+  ].map(
+    (versionPair) => [`${versionPair.first.name}, then ${versionPair.second.name}`, versionPair] as const,
+  ),
 );
 
-async function unlessRefused(work: () => Promise<void>): Promise<void> {
+async function ignoreRejectedData(fn: () => Promise<void>): Promise<void> {
   try {
-    await work();
+    await fn();
   } catch (error) {
-    if (!isRefusal(error)) throw error;
+    if (!isDataRejection(error)) throw error;
   }
 }
 
 /** Runs the tests for each upgrade and rollback pair. */
-export function whereVersionsMeet(title: string, tests: (f: Fixture, meeting: Meeting) => void): void {
-  onEveryEngine(title, (f) => {
-    for (const [order, meeting] of meetings) describe(order, () => tests(f, meeting));
+export function forEachVersionPair(
+  title: string,
+  tests: (fixture: Fixture, versionPair: VersionPair) => void,
+): void {
+  onEveryEngine(title, (fixture) => {
+    for (const [pairTitle, versionPair] of versionPairs)
+      describe(pairTitle, () => tests(fixture, versionPair));
   });
 }
 
 /** Runs the tests for each release alongside the current version. */
-export function whereVersionsContend(
+export function forEachRelease(
   title: string,
-  tests: (f: Fixture, versions: readonly [release: Version, current: Version]) => void,
+  tests: (fixture: Fixture, versions: readonly [release: Version, current: Version]) => void,
 ): void {
-  onEveryEngine(title, (f) => {
-    for (const release of releases) describe(release.name, () => tests(f, [release, current]));
+  onEveryEngine(title, (fixture) => {
+    for (const release of releases) describe(release.name, () => tests(fixture, [release, currentVersion]));
   });
 }
 
 /** Whether a version rejected stored data as unrecognized, which is allowed for a newer version's data. */
-export function isRefusal(error: unknown): boolean {
+export function isDataRejection(error: unknown): boolean {
   const { code } = error as { readonly code?: unknown };
   return code === "kind-mismatch" || code === "refused";
 }
 
-export function storeOf({ core }: Version, f: Fixture): core.Store {
-  return core.restStore({ url: f.gateway.url, token: TOKEN, timeoutMs: 10_000 });
+export function storeOf({ core }: Version, fixture: Fixture): core.Store {
+  return core.restStore({ url: fixture.gateway.url, token: TOKEN, timeoutMs: 10_000 });
 }
 
 /** Creates a client for `version` that behaves like another process. */
-export function locksOf(version: Version, f: Fixture): core.Locks {
-  return version.core.createLocks({ store: storeOf(version, f) });
+export function locksOf(version: Version, fixture: Fixture): core.Locks {
+  return version.core.createLocks({ store: storeOf(version, fixture) });
 }

@@ -25,5 +25,5 @@ declare module "redlock-4" {
 /** The runtime imports that the test Workers use. */
 declare module "cloudflare:workers" {
   export const env: unknown;
-  export function waitUntil(work: Promise<unknown>): void;
+  export function waitUntil(promise: Promise<unknown>): void;
 }

@@ -17,11 +17,11 @@ declare module "vitest" {
 
 /** Sets up a test group's prerequisites, regardless of how Vitest was started. Runs before each rerun in watch mode. */
 export default function prepareGroup(project: TestProject): void {
-  prepare(project);
+  preparePrerequisites(project);
   project.onTestsRerun((files) => {
     if (!files.some((file) => file.project === project)) return;
     try {
-      prepare(project);
+      preparePrerequisites(project);
       project.provide("whyUnprepared", undefined);
     } catch (error) {
       // Throwing here would stop watch mode, so `require-fresh-build.ts` throws in each test file instead.
@@ -30,7 +30,7 @@ export default function prepareGroup(project: TestProject): void {
   });
 }
 
-function prepare(project: TestProject): void {
+function preparePrerequisites(project: TestProject): void {
   const { root } = project.config;
   const { programs, builds } = project.getProvidedContext();
   const env = { ...process.env, PATH: [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter) };
@@ -46,7 +46,7 @@ function prepare(project: TestProject): void {
   rmSync(join(root, "dist"), { recursive: true, force: true });
   // Don't write to the cache in watch mode. If a file changes mid-build, Turbo would cache the output under the old
   // hash.
-  const cache = project.vitest.config.watch ? ["--cache=local:r"] : [];
-  execFileSync("turbo", ["run", ...builds, ...cache, "--output-logs=errors-only"], options);
+  const cacheFlags = project.vitest.config.watch ? ["--cache=local:r"] : [];
+  execFileSync("turbo", ["run", ...builds, ...cacheFlags, "--output-logs=errors-only"], options);
   execFileSync("node", ["scripts/check-built-lua.ts"], options);
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { connect } from "node:net";
 
-export interface Process {
+export interface ProcessInfo {
   readonly pid: number;
   readonly parent: number;
   /** The process group ID. */
@@ -10,25 +10,25 @@ export interface Process {
 }
 
 /** Returns all descendants of a process, in any process group. */
-export function descendants(pid: number): Process[] {
+export function descendants(pid: number): ProcessInfo[] {
   const processes = runningProcesses();
-  const found: Process[] = [];
-  const parents = [pid];
-  for (let parent = parents.pop(); parent !== undefined; parent = parents.pop()) {
+  const descendantProcesses: ProcessInfo[] = [];
+  const pendingParentPids = [pid];
+  for (let parent = pendingParentPids.pop(); parent !== undefined; parent = pendingParentPids.pop()) {
     const children = processes.filter((candidate) => candidate.parent === parent);
-    found.push(...children);
-    parents.push(...children.map(({ pid }) => pid));
+    descendantProcesses.push(...children);
+    pendingParentPids.push(...children.map(({ pid }) => pid));
   }
-  return found;
+  return descendantProcesses;
 }
 
 /** Returns all running processes, excluding zombies. */
-export function runningProcesses(): Process[] {
-  const table = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,args="], {
+export function runningProcesses(): ProcessInfo[] {
+  const psOutput = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,args="], {
     encoding: "utf8",
     maxBuffer: 1 << 26,
   });
-  return table.split("\n").flatMap((line) => {
+  return psOutput.split("\n").flatMap((line) => {
     const [, pid, parent, group, state, command] =
       /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
     if (command === undefined || state?.startsWith("Z")) return [];

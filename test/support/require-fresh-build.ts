@@ -1,5 +1,5 @@
 import { inject } from "vitest";
 
 // Without this check, a rerun could pass using stale scripts or build output.
-const reason = inject("whyUnprepared");
-if (reason !== undefined) throw new Error(`The tests could not be prepared. ${reason}`);
+const preparationError = inject("whyUnprepared");
+if (preparationError !== undefined) throw new Error(`The tests could not be prepared. ${preparationError}`);

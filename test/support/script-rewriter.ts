@@ -16,15 +16,15 @@ export function withRewrittenScripts(store: Store, rewrite: (source: string) => 
 }
 
 /** Lua expressions that another engine's `redis.pcall` might return for the error `text`. */
-export const ERROR_FORMS = ["text", "{ error = text }", "false", "nil"];
+export const LUA_ERROR_EXPRESSIONS = ["text", "{ error = text }", "false", "nil"];
 
-export const withErrorsAs = (form: string) => (source: string) =>
+export const withErrorsAs = (errorExpression: string) => (source: string) =>
   `
   local real = redis
   local redis = { call = real.call, sha1hex = real.sha1hex, pcall = function(...)
     local reply = real.pcall(...)
     local text = type(reply) == 'table' and reply.err
-    if text then return ${form} end
+    if text then return ${errorExpression} end
     return reply
   end }
   ${source}`;

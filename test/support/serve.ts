@@ -13,10 +13,10 @@ export async function serve(listener: RequestListener): Promise<RunningServer> {
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   const stop = async () => {
-    const closed = once(server, "close");
+    const serverClosed = once(server, "close");
     server.close();
     server.closeAllConnections();
-    await closed;
+    await serverClosed;
   };
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,

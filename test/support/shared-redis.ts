@@ -29,7 +29,7 @@ export interface SharedRedis {
 
 let nameCounter = 0;
 
-export function describeWithSharedRedis(title: string, tests: (shared: SharedRedis) => void): void {
+export function describeWithSharedRedis(title: string, tests: (sharedRedis: SharedRedis) => void): void {
   const isRedisMissing = redisServerPath() === null && !process.env.CI;
   describe.skipIf(isRedisMissing)(title, () => tests(startSharedRedis()));
 }

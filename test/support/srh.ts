@@ -11,13 +11,13 @@ import { serve } from "./serve.ts";
 
 const TOKEN = "token-of-the-proxy";
 const POOL_SIZE = 3;
-const PATHS = ["/", "/pipeline", "/multi-exec"];
+const ENDPOINT_PATHS = ["/", "/pipeline", "/multi-exec"];
 
 type Command = readonly string[];
 type CommandResult = { readonly result: unknown } | { readonly error: string };
 type HttpResponse = readonly [status: number, body?: unknown];
 
-export interface Srh extends AsyncDisposable {
+export interface MockRestServer extends AsyncDisposable {
   readonly url: string;
   readonly token: string;
   /** Every command received, including rejected ones, exactly as it was sent. */
@@ -30,22 +30,22 @@ export interface Srh extends AsyncDisposable {
    *
    * @param endCommand - How the other client ends its transaction. After `DISCARD`, a plain command hasn't run.
    */
-  collideNext(matches: (command: Command) => boolean, endCommand?: "EXEC" | "DISCARD"): void;
+  collideNext(matchesCommand: (command: Command) => boolean, endCommand?: "EXEC" | "DISCARD"): void;
 }
 
-export async function startSrh(): Promise<Srh> {
+export async function startMockRestServer(): Promise<MockRestServer> {
   await using stack = new AsyncDisposableStack();
   const { url: redisUrl } = stack.use(await startRedisServer());
   const pool = Array.from({ length: POOL_SIZE }, () =>
     stack.adopt(new Redis(redisUrl), (connection) => connection.disconnect()),
   );
-  let nextConnection = 0;
+  let nextConnectionIndex = 0;
   let otherEndCommand = "EXEC";
   let shouldCollide: ((command: Command) => boolean) | undefined;
 
   /** Writes the commands to the next connection all at once, so only `collideNext` causes a collision. */
   function send(...commands: Command[]): Promise<CommandResult[]> {
-    const connection = pool[nextConnection++ % POOL_SIZE] as Redis;
+    const connection = pool[nextConnectionIndex++ % POOL_SIZE] as Redis;
     const results = commands.map(([name = "", ...args]) =>
       // In upper case, ioredis doesn't recognize a command, so it leaves the arguments and the reply unchanged.
       connection.callBuffer(name.toUpperCase(), ...args).then(
@@ -56,20 +56,20 @@ export async function startSrh(): Promise<Srh> {
     return Promise.all(results);
   }
 
-  function collides(command: Command): boolean {
+  function consumeCollision(command: Command): boolean {
     if (!shouldCollide?.(command)) return false;
     shouldCollide = undefined;
     return true;
   }
 
-  async function run(command: Command): Promise<CommandResult> {
-    if (!collides(command)) return (await send(command))[0] as CommandResult;
+  async function runCommand(command: Command): Promise<CommandResult> {
+    if (!consumeCollision(command)) return (await send(command))[0] as CommandResult;
     return (await send(["MULTI"], command, [otherEndCommand]))[1] as CommandResult;
   }
 
-  async function runAll(path: string, commands: Command[]): Promise<CommandResult | CommandResult[]> {
+  async function runCommands(path: string, commands: Command[]): Promise<CommandResult | CommandResult[]> {
     if (path === "/multi-exec") {
-      const otherClientCommands = commands.some(collides) ? [["PING"]] : [];
+      const otherClientCommands = commands.some(consumeCollision) ? [["PING"]] : [];
       const commandResult = (await send(["MULTI"], ...otherClientCommands, ...commands, ["EXEC"])).at(
         -1,
       ) as CommandResult;
@@ -78,7 +78,7 @@ export async function startSrh(): Promise<Srh> {
         : (commandResult.result as unknown[]).map((result) => ({ result }));
     }
     const results: CommandResult[] = [];
-    for (const command of commands) results.push(await run(command));
+    for (const command of commands) results.push(await runCommand(command));
     return path === "/" ? (results[0] as CommandResult) : results;
   }
 
@@ -86,19 +86,19 @@ export async function startSrh(): Promise<Srh> {
     const { method, url: path = "", headers } = request;
     if (method === "POST" && headers["content-type"] !== "application/json")
       return [400, { error: "The content type must be application/json." }];
-    if (method !== "POST" || !PATHS.includes(path))
+    if (method !== "POST" || !ENDPOINT_PATHS.includes(path))
       return [404, { error: "SRH: Endpoint not found. SRH might not support this feature yet." }];
     const body = await json(request);
     const commands = (path === "/" ? [body] : body) as Command[];
-    srh.received.push(...commands);
+    restServer.received.push(...commands);
     if (!headers.authorization) return [400, { error: "Missing/Invalid authorization header" }];
     if (headers.authorization !== `Bearer ${TOKEN}`) return [401, { error: "Invalid token" }];
-    if (srh.isRedisDown)
+    if (restServer.isRedisDown)
       return [
         500,
         { error: "SRH: Unable to connect to the Redis server. See SRH logs for more information." },
       ];
-    const results = await runAll(path, commands);
+    const results = await runCommands(path, commands);
     const encode = (commandResult: CommandResult) =>
       "error" in commandResult
         ? commandResult
@@ -115,18 +115,18 @@ export async function startSrh(): Promise<Srh> {
     }),
   );
   const resources = stack.move();
-  const srh: Srh = {
+  const restServer: MockRestServer = {
     url,
     token: TOKEN,
     received: [],
     isRedisDown: false,
-    collideNext(matches, endCommand = "EXEC") {
+    collideNext(matchesCommand, endCommand = "EXEC") {
       otherEndCommand = endCommand;
-      shouldCollide = matches;
+      shouldCollide = matchesCommand;
     },
     [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
-  return srh;
+  return restServer;
 }
 
 /** @throws TypeError if a reply must be sent as text but isn't UTF-8. SRH then responds with an empty 500. */
@@ -138,15 +138,15 @@ function toJson(reply: unknown, isBase64: boolean): unknown {
 }
 
 /** Runs one server for a test file. Each test starts with Redis up and nothing received. */
-export function testSrh(): () => Srh {
-  let srh: Srh;
+export function useMockRestServer(): () => MockRestServer {
+  let restServer: MockRestServer;
   beforeAll(async () => {
-    srh = await startSrh();
+    restServer = await startMockRestServer();
   });
   beforeEach(() => {
-    srh.isRedisDown = false;
-    srh.received.length = 0;
+    restServer.isRedisDown = false;
+    restServer.received.length = 0;
   });
-  afterAll(() => srh?.[Symbol.asyncDispose]());
-  return () => srh;
+  afterAll(() => restServer?.[Symbol.asyncDispose]());
+  return () => restServer;
 }

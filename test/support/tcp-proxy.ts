@@ -26,73 +26,73 @@ interface SocketPair {
 
 /** Listens on a free loopback port and forwards bytes to `targetPort`. */
 export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
-  const pairs = new Set<SocketPair>();
-  const stalled = { up: false, down: false };
-  let dropNextReply = false;
+  const socketPairs = new Set<SocketPair>();
+  const stalledDirections = { up: false, down: false };
+  let shouldDropNextReply = false;
 
   const server = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ port: targetPort, host: "127.0.0.1", noDelay: true });
     const pair = { client, upstream };
-    pairs.add(pair);
-    const propagateClose = (socket: Socket, other: Socket) => {
-      socket.on("error", () => other.destroy());
+    socketPairs.add(pair);
+    const propagateClose = (socket: Socket, peerSocket: Socket) => {
+      socket.on("error", () => peerSocket.destroy());
       // Use `end` instead of `destroy` so pending data still arrives.
       socket.on("close", () => {
-        other.end();
-        if (other.destroyed) pairs.delete(pair);
+        peerSocket.end();
+        if (peerSocket.destroyed) socketPairs.delete(pair);
       });
     };
     propagateClose(client, upstream);
     propagateClose(upstream, client);
     client.on("data", (chunk) => forward(chunk, upstream));
     upstream.on("data", (chunk) => {
-      if (!dropNextReply) return forward(chunk, client);
-      dropNextReply = false;
-      reset(pair);
+      if (!shouldDropNextReply) return forward(chunk, client);
+      shouldDropNextReply = false;
+      resetSockets(pair);
     });
     applyStallState(pair);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
 
-  function forward(chunk: Buffer, to: Socket): void {
+  function forward(chunk: Buffer, destination: Socket): void {
     // Timers with equal delays fire in order, so chunks stay in order.
-    if (proxy.delayMs > 0) setTimeout(() => to.writable && to.write(chunk), proxy.delayMs);
-    else to.write(chunk);
+    if (proxy.delayMs > 0) setTimeout(() => destination.writable && destination.write(chunk), proxy.delayMs);
+    else destination.write(chunk);
   }
   /** Pausing a socket buffers its data and eventually applies backpressure to the sender. */
   function applyStallState({ client, upstream }: SocketPair): void {
-    client[stalled.up ? "pause" : "resume"]();
-    upstream[stalled.down ? "pause" : "resume"]();
+    client[stalledDirections.up ? "pause" : "resume"]();
+    upstream[stalledDirections.down ? "pause" : "resume"]();
   }
   const proxy: TcpProxy = {
     port: (server.address() as AddressInfo).port,
     delayMs: 0,
     stall(direction) {
-      if (direction !== "down") stalled.up = true;
-      if (direction !== "up") stalled.down = true;
-      pairs.forEach(applyStallState);
+      if (direction !== "down") stalledDirections.up = true;
+      if (direction !== "up") stalledDirections.down = true;
+      socketPairs.forEach(applyStallState);
     },
     resume() {
-      stalled.up = false;
-      stalled.down = false;
-      pairs.forEach(applyStallState);
+      stalledDirections.up = false;
+      stalledDirections.down = false;
+      socketPairs.forEach(applyStallState);
     },
-    cut: () => pairs.forEach(reset),
+    cut: () => socketPairs.forEach(resetSockets),
     loseNextReply() {
-      dropNextReply = true;
+      shouldDropNextReply = true;
     },
     async [Symbol.asyncDispose]() {
-      const closed = once(server, "close");
+      const serverClosed = once(server, "close");
       server.close();
-      pairs.forEach(reset);
-      await closed;
+      socketPairs.forEach(resetSockets);
+      await serverClosed;
     },
   };
   return proxy;
 }
 
-function reset({ client, upstream }: SocketPair): void {
+function resetSockets({ client, upstream }: SocketPair): void {
   client.resetAndDestroy();
   upstream.resetAndDestroy();
 }

@@ -13,18 +13,19 @@ import type { TestBrowser, TestTab } from "./cross-browser.ts";
 // Drives WebKitGTK over classic WebDriver, which neither Puppeteer nor Playwright supports. Its MiniBrowser has no
 // updater or telemetry, so all traffic comes from its pages.
 
-type Command = <T>(method: "GET" | "POST" | "DELETE", path: string, body?: object) => Promise<T>;
+type SendWebDriverCommand = <T>(method: "GET" | "POST" | "DELETE", path: string, body?: object) => Promise<T>;
 
 /** Starts the installed WebKitGTK on a dedicated display. */
 export async function startWebKit(): Promise<TestBrowser> {
-  const [driver, xvfb] = [webKitDriverPath(), xvfbPath()];
-  if (driver === null || xvfb === null) throw new Error("WebKitWebDriver or Xvfb is not installed");
+  const [driverPath, xvfbExecutable] = [webKitDriverPath(), xvfbPath()];
+  if (driverPath === null || xvfbExecutable === null)
+    throw new Error("WebKitWebDriver or Xvfb is not installed");
   await using stack = new AsyncDisposableStack();
-  const home = await mkdtemp(join(tmpdir(), "holdfast-webkit-"));
-  stack.defer(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
+  const homeDir = await mkdtemp(join(tmpdir(), "holdfast-webkit-"));
+  stack.defer(() => rm(homeDir, { recursive: true, force: true, maxRetries: 5 }));
 
   // Xvfb picks a free display and writes its number when ready.
-  const xvfbProcess = spawn(xvfb, ["-displayfd", "3", "-nolisten", "tcp", "-noreset"], {
+  const xvfbProcess = spawn(xvfbExecutable, ["-displayfd", "3", "-nolisten", "tcp", "-noreset"], {
     detached: true,
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
@@ -35,30 +36,33 @@ export async function startWebKit(): Promise<TestBrowser> {
   const port = await freePort();
   const env = {
     PATH: process.env.PATH,
-    HOME: home,
+    HOME: homeDir,
     DISPLAY: `:${display}`,
     // There's no GPU or desktop, so don't waste time probing for them.
     WEBKIT_DISABLE_COMPOSITING_MODE: "1",
     NO_AT_BRIDGE: "1",
     DBUS_SESSION_BUS_ADDRESS: "disabled:",
   };
-  stack.adopt(spawn(driver, [`--port=${port}`], { env, detached: true, stdio: "ignore" }), stopProcessGroup);
+  stack.adopt(
+    spawn(driverPath, [`--port=${port}`], { env, detached: true, stdio: "ignore" }),
+    stopProcessGroup,
+  );
   const url = `http://127.0.0.1:${port}`;
   await vi.waitFor(() => webDriverClient(url)("GET", "/status"), { timeout: 60_000 });
   const capabilities = { alwaysMatch: { timeouts: { script: 60_000 } } };
   const { sessionId } = await webDriverClient(url)<{ sessionId: string }>("POST", "/session", {
     capabilities,
   });
-  const command = webDriverClient(`${url}/session/${sessionId}`);
+  const sendCommand = webDriverClient(`${url}/session/${sessionId}`);
   // Keep the first window open, because closing the last window ends the session.
-  const firstWindow = await command<string>("GET", "/window");
+  const firstWindow = await sendCommand<string>("GET", "/window");
 
   const resources = stack.move();
   return {
     async open(url) {
-      await command("POST", "/window", { handle: firstWindow });
-      const { handle } = await command<{ handle: string }>("POST", "/window/new", { type: "tab" });
-      const tab = tabOf(command, handle);
+      await sendCommand("POST", "/window", { handle: firstWindow });
+      const { handle } = await sendCommand<{ handle: string }>("POST", "/window/new", { type: "tab" });
+      const tab = tabOf(sendCommand, handle);
       await tab.goto(url);
       return tab;
     },
@@ -67,21 +71,21 @@ export async function startWebKit(): Promise<TestBrowser> {
 }
 
 /** A session has one active tab, so tests must await each call before making the next. */
-function tabOf(command: Command, handle: string): TestTab {
-  const inTab: Command = async (method, path, body) => {
-    await command("POST", "/window", { handle });
-    return command(method, path, body);
+function tabOf(sendCommand: SendWebDriverCommand, handle: string): TestTab {
+  const sendInTab: SendWebDriverCommand = async (method, path, body) => {
+    await sendCommand("POST", "/window", { handle });
+    return sendCommand(method, path, body);
   };
   return {
     evaluate: (fn, ...args) =>
-      inTab("POST", "/execute/sync", { script: `return (${fn})(...arguments)`, args }),
-    goto: (url) => inTab("POST", "/url", { url }),
-    reload: () => inTab("POST", "/refresh", {}),
-    close: () => inTab("DELETE", "/window"),
+      sendInTab("POST", "/execute/sync", { script: `return (${fn})(...arguments)`, args }),
+    goto: (url) => sendInTab("POST", "/url", { url }),
+    reload: () => sendInTab("POST", "/refresh", {}),
+    close: () => sendInTab("DELETE", "/window"),
   };
 }
 
-function webDriverClient(url: string): Command {
+function webDriverClient(url: string): SendWebDriverCommand {
   return async (method, path, body) => {
     const response = await fetch(url + path, { method, body: body ? JSON.stringify(body) : null });
     const { value } = await response.json();
@@ -93,7 +97,7 @@ function webDriverClient(url: string): Command {
 /** Terminates a detached process and its descendants. */
 async function stopProcessGroup(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const exited = once(child, "exit");
+  const childExited = once(child, "exit");
   process.kill(-child.pid, "SIGTERM");
-  await exited;
+  await childExited;
 }

@@ -18,31 +18,32 @@ export interface WorkerTime {
 }
 
 /** @param roundTripMs - The delay of each request. */
-export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): WorkerTime {
+export function workerTime(baseFetch: typeof fetch = fetch, roundTripMs = 20): WorkerTime {
   let computedMs = 0;
   let lastIoAt = Date.now();
   let timers: Timer[] = [];
   let activeTimer: Timer | undefined;
   let isBusy = false;
   let wakeTimer: ReturnType<typeof setTimeout> | undefined;
-  const trueTime = () => Date.now() + computedMs;
+  const trueTimeMs = () => Date.now() + computedMs;
   const now = () => Math.min(lastIoAt, (activeTimer ?? timers[0])?.dueAt ?? lastIoAt);
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-  function schedule(): void {
+  function scheduleNextTimer(): void {
     clearTimeout(wakeTimer);
-    const [next] = timers;
-    if (next && !activeTimer && !isBusy) wakeTimer = setTimeout(fire, Math.max(next.dueAt - trueTime(), 0));
+    const [nextTimer] = timers;
+    if (nextTimer && !activeTimer && !isBusy)
+      wakeTimer = setTimeout(fireNextTimer, Math.max(nextTimer.dueAt - trueTimeMs(), 0));
   }
 
-  async function fire(): Promise<void> {
+  async function fireNextTimer(): Promise<void> {
     activeTimer = timers.shift();
-    lastIoAt = Math.max(trueTime(), activeTimer?.dueAt ?? 0);
+    lastIoAt = Math.max(trueTimeMs(), activeTimer?.dueAt ?? 0);
     activeTimer?.run();
     // Continuations of promises that the callback settles also see the timer's scheduled time.
     await pause(0);
     activeTimer = undefined;
-    schedule();
+    scheduleNextTimer();
   }
 
   return {
@@ -53,35 +54,35 @@ export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): Worker
       setTimeout(run, ms) {
         const timer = { dueAt: now() + ms, run };
         timers = [...timers, timer].sort((a, b) => a.dueAt - b.dueAt);
-        schedule();
+        scheduleNextTimer();
         return timer;
       },
       clearTimeout(timer) {
-        timers = timers.filter((other) => other !== timer);
-        schedule();
+        timers = timers.filter((otherTimer) => otherTimer !== timer);
+        scheduleNextTimer();
       },
     },
     async fetch(input, init) {
       try {
         await pause(roundTripMs);
-        return await send(input, init);
+        return await baseFetch(input, init);
       } finally {
         // Complete as a separate event, never during a timer callback.
         do await pause(1);
         while (activeTimer || isBusy);
-        lastIoAt = trueTime();
+        lastIoAt = trueTimeMs();
       }
     },
     compute(ms) {
       computedMs += ms;
-      schedule();
+      scheduleNextTimer();
     },
     async block(ms) {
       isBusy = true;
-      schedule();
+      scheduleNextTimer();
       await pause(ms);
       isBusy = false;
-      schedule();
+      scheduleNextTimer();
     },
   };
 }

@@ -5,7 +5,7 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { userEnvironment } from "./install-package.ts";
 import { isListening } from "./processes.ts";
 
-interface DevOptions {
+interface WorkerDevOptions {
   readonly port: number;
   readonly gatewayPort: number;
   /** Default: `npm run dev --`. */
@@ -18,7 +18,7 @@ interface DevOptions {
  */
 export async function withWorkerDev(
   folder: string,
-  { port, gatewayPort, command: [program, ...args] = ["npm", "run", "dev", "--"] }: DevOptions,
+  { port, gatewayPort, command: [program, ...args] = ["npm", "run", "dev", "--"] }: WorkerDevOptions,
   callback: (url: string) => Promise<void>,
 ): Promise<void> {
   const child = spawn(program, [...args, "--port", `${port}`, "--inspector-port", `${await freePort()}`], {
@@ -33,7 +33,7 @@ export async function withWorkerDev(
     stdio: ["ignore", "ignore", "inherit"],
     detached: true,
   });
-  const exited = once(child, "close");
+  const childExited = once(child, "close");
   try {
     await vi.waitUntil(async () => child.exitCode !== null || (await isListening(port)), {
       timeout: 90_000,
@@ -44,7 +44,7 @@ export async function withWorkerDev(
     await callback(url);
   } finally {
     if (child.pid && child.exitCode === null) process.kill(-child.pid, "SIGINT");
-    await exited;
+    await childExited;
   }
   await vi.waitFor(
     async () => expect([await isListening(port), await isListening(gatewayPort)]).toEqual([false, false]),

@@ -52,13 +52,13 @@ export async function startWorkerd(options: WorkerdOptions): Promise<RunningWork
     cf: false,
     ...(inspectorPort !== undefined && { inspectorPort }),
     unsafeTriggerHandlers: schedulable,
-    workers: [options, ...Object.values(services)].map(describeWorker),
+    workers: [options, ...Object.values(services)].map(toMiniflareWorker),
   });
   const { origin } = await miniflare.ready;
   return { url: origin, stop: () => miniflare.dispose() };
 }
 
-function describeWorker(options: WorkerdOptions) {
+function toMiniflareWorker(options: WorkerdOptions) {
   const {
     name,
     modules,

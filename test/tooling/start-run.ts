@@ -6,7 +6,7 @@ import { dirname, join, matchesGlob } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { descendants, isListening, type Process, runningProcesses } from "../support/processes.ts";
+import { descendants, isListening, type ProcessInfo, runningProcesses } from "../support/processes.ts";
 
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 const EXIT_WAIT_OPTIONS = { timeout: 15_000, interval: 50 };
@@ -40,7 +40,7 @@ export async function startRun(
     });
   const closed = once(child, "close");
   const pid = child.pid ?? Number.NaN;
-  let knownDescendants: Process[] = [];
+  let knownDescendants: ProcessInfo[] = [];
   // Finds known descendants, plus newer processes that share the group or mention the Worker's port.
   const remainingProcesses = () =>
     runningProcesses().filter(

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
-import { MAX_PAUSE_MS } from "../../packages/sdk/client/watch/watcher.ts";
+import { MAX_POLL_INTERVAL_MS } from "../../packages/sdk/client/watch/watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/server/locks/watch.ts";
+import { POLL_INTERVAL_MS, STREAM_LIFETIME_MS } from "../../packages/service/server/locks/watch.ts";
 import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
 
 // Measures the cost of a browser tab watching a list of locks that never change.
@@ -22,7 +22,7 @@ export async function measureWatching(gateway: Gateway): Promise<MonthlyCost[]> 
 }
 
 type FakeTime = ReturnType<typeof installFakeTime>;
-/** Watches for one stream's lifetime. `ask` sends a request and resolves when the response ends. */
+/** Watches for one stream's lifetime. `sendRequest` sends a request and resolves when the response ends. */
 type Watch = (sendRequest: () => Promise<void>, time: FakeTime) => Promise<void>;
 
 async function measure(gateway: Gateway, label: string, path: string, watch: Watch): Promise<MonthlyCost> {
@@ -52,16 +52,20 @@ async function measure(gateway: Gateway, label: string, path: string, watch: Wat
   using time = installFakeTime();
   // An instance's first request doesn't process the history.
   await sendRequest("watch/once");
-  time.advance(LIFETIME_MS);
+  time.advance(STREAM_LIFETIME_MS);
   await gateway.meter.reset();
   await watch(() => sendRequest(path), time);
-  return { label, billed: perMonth((await gateway.meter.read()).billedCommands, LIFETIME_MS), maxRequests };
+  return {
+    label,
+    billed: perMonth((await gateway.meter.read()).billedCommands, STREAM_LIFETIME_MS),
+    maxRequests,
+  };
 }
 
 const poll: Watch = async (sendRequest, time) => {
-  for (let elapsedMs = 0; elapsedMs < LIFETIME_MS; elapsedMs += MAX_PAUSE_MS) {
+  for (let elapsedMs = 0; elapsedMs < STREAM_LIFETIME_MS; elapsedMs += MAX_POLL_INTERVAL_MS) {
     await sendRequest();
-    time.advance(MAX_PAUSE_MS);
+    time.advance(MAX_POLL_INTERVAL_MS);
   }
 };
 
@@ -71,7 +75,7 @@ const watchStream: Watch = async (sendRequest, time) => {
     hasEnded = true;
   });
   while (!hasEnded) {
-    if (time.hasTimerWithin(READ_EVERY_MS)) time.advance(READ_EVERY_MS);
+    if (time.hasTimerWithin(POLL_INTERVAL_MS)) time.advance(POLL_INTERVAL_MS);
     await sleep(5);
   }
   await pendingRequest;

@@ -31,7 +31,7 @@ function findFallback(
       options: checker.getSymbolAtLocation(node.left)?.declarations?.flatMap(resolveOption) ?? [],
       fallback: node.right,
     };
-  // checkRelease(options.release), with checkRelease(given = "await")
+  // checkReleaseMode(options.release), with checkReleaseMode(given = "await")
   if (ts.isPropertyAccessExpression(node) && ts.isCallExpression(node.parent)) {
     const call = node.parent;
     const callee = checker.getSymbolAtLocation(call.expression);

@@ -1,5 +1,5 @@
 import type { Random } from "../../packages/dev/testing/simulation/index.ts";
-import { MAX_CHANGED_NAMES } from "../../packages/sdk/core/commands/slots.ts";
+import { MAX_LOCKS_PER_WRITE } from "../../packages/sdk/core/commands/slots.ts";
 import type {
   AcquireOptions,
   Lease,
@@ -96,7 +96,7 @@ const many: Primitive = (locks, behavior, random) => {
 
 /** Falls back to a mutex in scenarios with so many locks that requesting half would make the call too large. */
 const update: Primitive = (locks, behavior, random) =>
-  (behavior.names.length > MAX_CHANGED_NAMES ? mutex : many)(locks, behavior, random);
+  (behavior.names.length > MAX_LOCKS_PER_WRITE ? mutex : many)(locks, behavior, random);
 
 const election: Primitive = (locks, { names }, random) => {
   const name = random.pick(names);

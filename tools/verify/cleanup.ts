@@ -1,4 +1,4 @@
-import { type Database, readResult } from "../../packages/cli/doctor/database.ts";
+import { type DoctorDatabase, readResult } from "../../packages/cli/doctor/database.ts";
 
 /** Maximum concurrent deletions. */
 const CONCURRENCY = 20;
@@ -10,7 +10,7 @@ const MAX_PAGES = 200;
  *
  * @param keyLog - One JSON line per script sent, listing its keys.
  */
-export async function cleanUp(database: Database, keyLog: string): Promise<boolean> {
+export async function cleanUp(database: DoctorDatabase, keyLog: string): Promise<boolean> {
   const loggedKeys = keyLog.split("\n").flatMap((line): string[] => (line ? JSON.parse(line) : []));
   // Scripts also write a key per canceled attempt, so scan this run's namespace too.
   const namespace = loggedKeys.map((key) => /^contract-[\da-f-]{36}:/.exec(key)?.[0]).find(Boolean);
@@ -19,7 +19,7 @@ export async function cleanUp(database: Database, keyLog: string): Promise<boole
 }
 
 async function findKeys(
-  database: Database,
+  database: DoctorDatabase,
   pattern: string,
 ): Promise<{ keys: string[]; isComplete: boolean }> {
   const keys: string[] = [];
@@ -37,7 +37,7 @@ async function findKeys(
   return { keys, isComplete: false };
 }
 
-async function deleteKeys(database: Database, keys: ReadonlySet<string>): Promise<boolean> {
+async function deleteKeys(database: DoctorDatabase, keys: ReadonlySet<string>): Promise<boolean> {
   // In a cluster, a single command can only delete keys with the same hash tag.
   const groups = [...Map.groupBy(keys, (key) => /\{(.+?)\}/s.exec(key)?.[1] ?? key).values()];
   let failureCount = 0;

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { startSrh } from "../../test/support/srh.ts";
+import { startMockRestServer } from "../../test/support/srh.ts";
 import { MAX_COMMANDS } from "./budget.ts";
 
 const TOKEN = "token-of-the-test";
@@ -57,7 +57,7 @@ it("npm run verify passes the doctor checks and contract tests within its comman
 it("npm run verify skips only the subscription tests, and says why, if the server has no event streams", {
   timeout: 180_000,
 }, async () => {
-  await using srh = await startSrh();
+  await using srh = await startMockRestServer();
   const { code, output } = await verifyAt(srh).ended;
   expect(code, output).toBe(0);
   expect(output).toContain("Checks with warnings: replicas, wake-ups.");

@@ -24,16 +24,16 @@ const maxOpenFiles = inheritedFileLimit();
  */
 export function withInheritedSettings({ argv, shell }: ChildCommand): readonly string[] {
   const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...argv] : argv;
-  const names = ignoredSignals()
+  const ignoredSignalNames = ignoredSignals()
     .map((signal) => signal.slice("SIG".length))
     .join(" ");
-  const settings = [
-    ...(names ? [`trap '' ${names}`] : []),
+  const setupCommands = [
+    ...(ignoredSignalNames ? [`trap '' ${ignoredSignalNames}`] : []),
     ...(maxOpenFiles === undefined ? [] : [`ulimit -S -n ${maxOpenFiles}`]),
   ];
-  if (settings.length === 0) return command;
+  if (setupCommands.length === 0) return command;
   assertExecutable(command[0] ?? "");
-  return ["/bin/sh", "-c", `${settings.join("; ")}; exec "$@"`, "holdfast", ...command];
+  return ["/bin/sh", "-c", `${setupCommands.join("; ")}; exec "$@"`, "holdfast", ...command];
 }
 
 /**

@@ -8,7 +8,7 @@ import { fstatSync, readdirSync, readlinkSync } from "node:fs";
  */
 export function inheritedDescriptors(): readonly number[] {
   try {
-    return process.platform === "linux" ? findOnLinux() : findOnOtherPlatforms();
+    return process.platform === "linux" ? findLinuxDescriptors() : findRegularFileDescriptors();
   } catch {
     return [];
   }
@@ -16,7 +16,7 @@ export function inheritedDescriptors(): readonly number[] {
 
 function listOpenDescriptors<T>(
   folder: string,
-  describe: (descriptor: number) => T,
+  describeTarget: (descriptor: number) => T,
 ): { descriptor: number; target: T }[] {
   return readdirSync(folder)
     .map(Number)
@@ -24,7 +24,7 @@ function listOpenDescriptors<T>(
     .sort((a, b) => a - b)
     .flatMap((descriptor) => {
       try {
-        return [{ descriptor, target: describe(descriptor) }];
+        return [{ descriptor, target: describeTarget(descriptor) }];
       } catch {
         // `listOpenDescriptors` used this descriptor to read the directory, and it's already closed.
         return [];
@@ -32,7 +32,7 @@ function listOpenDescriptors<T>(
     });
 }
 
-function findOnLinux(): number[] {
+function findLinuxDescriptors(): number[] {
   const openDescriptors = listOpenDescriptors("/proc/self/fd", (descriptor) =>
     readlinkSync(`/proc/self/fd/${descriptor}`),
   );
@@ -57,9 +57,9 @@ function findOnLinux(): number[] {
  * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug:
  * after a non-bigint `fstat` of a pipe, Node keeps the result and `import` stops following symlinks.
  */
-function findOnOtherPlatforms(): number[] {
+function findRegularFileDescriptors(): number[] {
   const isFile = (descriptor: number) => fstatSync(descriptor, { bigint: true }).isFile();
-  return listOpenDescriptors("/dev/fd", isFile).flatMap(({ descriptor, target: isRegular }) =>
-    isRegular ? [descriptor] : [],
+  return listOpenDescriptors("/dev/fd", isFile).flatMap(({ descriptor, target: isRegularFile }) =>
+    isRegularFile ? [descriptor] : [],
   );
 }

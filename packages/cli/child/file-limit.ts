@@ -6,14 +6,14 @@ import { readFileSync } from "node:fs";
  * process, which is only possible on Linux.
  */
 export function inheritedFileLimit(): number | undefined {
-  const parentLimit = readLimit(process.ppid);
-  const ownLimit = readLimit(process.pid);
+  const parentLimit = readOpenFileLimit(process.ppid);
+  const ownLimit = readOpenFileLimit(process.pid);
   return parentLimit !== undefined && ownLimit !== undefined && parentLimit < ownLimit
     ? parentLimit
     : undefined;
 }
 
-function readLimit(pid: number): number | undefined {
+function readOpenFileLimit(pid: number): number | undefined {
   try {
     const softLimit = /^Max open files\s+(\d+|unlimited)/m.exec(
       readFileSync(`/proc/${pid}/limits`, "utf8"),

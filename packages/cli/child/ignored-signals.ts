@@ -2,7 +2,7 @@ import { constants, readFileSync, readlinkSync } from "node:fs";
 import { constants as os } from "node:os";
 
 /** Signals that `trap ''`, `nohup` and similar commands may have ignored. */
-const SIGNALS = [
+const IGNORABLE_SIGNALS = [
   "SIGHUP",
   "SIGINT",
   "SIGQUIT",
@@ -25,24 +25,24 @@ const SHELL_NAME_PATTERN = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
  * started us.
  */
 export function ignoredSignals(): readonly NodeJS.Signals[] {
-  ignored ??= process.platform === "win32" ? [] : findIgnored();
-  return ignored;
+  cachedIgnoredSignals ??= process.platform === "win32" ? [] : findIgnoredSignals();
+  return cachedIgnoredSignals;
 }
 
 /** Cached, since the parent shell may exit before the command starts. */
-let ignored: readonly NodeJS.Signals[] | undefined;
+let cachedIgnoredSignals: readonly NodeJS.Signals[] | undefined;
 
-function findIgnored(): readonly NodeJS.Signals[] {
-  const { ignores, shell } = inspectParentProcess();
-  const isInteractive = JOB_CONTROL_SIGNALS.every(ignores);
-  return SIGNALS.filter((signal) => {
+function findIgnoredSignals(): readonly NodeJS.Signals[] {
+  const { ignoresSignal, isShell } = inspectParentProcess();
+  const isInteractive = JOB_CONTROL_SIGNALS.every(ignoresSignal);
+  return IGNORABLE_SIGNALS.filter((signal) => {
     if (signal === "SIGHUP" && isNohup()) return true;
     // If the parent ignores SIGHUP, we ignore it too. We copy other ignored signals only from a shell, because other
     // programs ignore some signals just for themselves. For example, they ignore Ctrl-C while waiting for a command.
-    if (!ignores(signal) || !(shell || signal === "SIGHUP")) return false;
+    if (!ignoresSignal(signal) || !(isShell || signal === "SIGHUP")) return false;
     // bash and zsh always ignore SIGQUIT themselves. Assume that the user wants it ignored only if the shell also
     // ignores SIGINT.
-    if (signal === "SIGQUIT") return !isInteractive && ignores("SIGINT");
+    if (signal === "SIGQUIT") return !isInteractive && ignoresSignal("SIGINT");
     return !(isInteractive && signal === "SIGTERM");
   });
 }
@@ -55,8 +55,8 @@ function isNohup(): boolean {
   if (/(^|[/*])nohup$/.test(process.env._ ?? "")) return true;
   try {
     const flags = /^flags:\s*([0-7]+)$/m.exec(readFileSync("/proc/self/fdinfo/0", "utf8"))?.[1] ?? "0";
-    const mode = Number.parseInt(flags, 8) & (constants.O_WRONLY | constants.O_RDWR);
-    return mode === constants.O_WRONLY && readlinkSync("/proc/self/fd/0") === "/dev/null";
+    const accessMode = Number.parseInt(flags, 8) & (constants.O_WRONLY | constants.O_RDWR);
+    return accessMode === constants.O_WRONLY && readlinkSync("/proc/self/fd/0") === "/dev/null";
   } catch {
     return false;
   }
@@ -66,12 +66,13 @@ function isNohup(): boolean {
 function inspectParentProcess() {
   try {
     const status = readFileSync(`/proc/${process.ppid}/status`, "utf8");
-    const mask = BigInt(`0x${/^SigIgn:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? "0"}`);
+    const ignoredMask = BigInt(`0x${/^SigIgn:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? "0"}`);
     return {
-      ignores: (signal: NodeJS.Signals) => ((mask >> BigInt(os.signals[signal] - 1)) & 1n) === 1n,
-      shell: SHELL_NAME_PATTERN.test(/^Name:\s*(.*)$/m.exec(status)?.[1] ?? ""),
+      ignoresSignal: (signal: NodeJS.Signals) =>
+        ((ignoredMask >> BigInt(os.signals[signal] - 1)) & 1n) === 1n,
+      isShell: SHELL_NAME_PATTERN.test(/^Name:\s*(.*)$/m.exec(status)?.[1] ?? ""),
     };
   } catch {
-    return { ignores: () => false, shell: false };
+    return { ignoresSignal: () => false, isShell: false };
   }
 }

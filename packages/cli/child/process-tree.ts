@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
  * Which of the command's processes to include: all of them, or only those in its process group. The CLI uses "group"
  * when it forwards a signal.
  */
-export type Scope = "all" | "group";
+export type ProcessScope = "all" | "group";
 
 export interface TreeProcess {
   readonly pid: number;
@@ -14,7 +14,7 @@ export interface TreeProcess {
 }
 
 interface ProcessInfo extends TreeProcess {
-  readonly parent: number;
+  readonly parentPid: number;
   /** Distinguishes processes that reuse a PID. */
   readonly startedAt: string;
   readonly hasEnvMarkers: boolean;
@@ -29,23 +29,26 @@ interface ProcessInfo extends TreeProcess {
 export function trackProcessTree(
   pid: number,
   envMarkers: Readonly<Record<string, string>>,
-): (scope: Scope) => readonly TreeProcess[] {
+): (scope: ProcessScope) => readonly TreeProcess[] {
   const startTimeByPid = new Map<number, string>();
-  const isKnown = (proc: ProcessInfo) =>
+  const isTrackedProcess = (proc: ProcessInfo) =>
     startTimeByPid.has(proc.pid)
       ? startTimeByPid.get(proc.pid) === proc.startedAt
       : proc.pid === pid && startTimeByPid.size === 0;
   return (scope) => {
     const allProcesses = listProcesses(envMarkers);
     const ownGroup = allProcesses.find((proc) => proc.pid === process.pid)?.group;
-    const running = allProcesses.filter((proc) => proc.pid !== process.pid);
-    const byPid = new Map(running.map((proc) => [proc.pid, proc]));
+    const otherProcesses = allProcesses.filter((proc) => proc.pid !== process.pid);
+    const processByPid = new Map(otherProcesses.map((proc) => [proc.pid, proc]));
     const isInTree = (proc: ProcessInfo | undefined): boolean =>
-      proc !== undefined && (proc.hasEnvMarkers || isKnown(proc) || isInTree(byPid.get(proc.parent)));
-    const members = running.filter(isInTree);
-    for (const proc of members) startTimeByPid.set(proc.pid, proc.startedAt);
+      proc !== undefined &&
+      (proc.hasEnvMarkers || isTrackedProcess(proc) || isInTree(processByPid.get(proc.parentPid)));
+    const treeProcesses = otherProcesses.filter(isInTree);
+    for (const proc of treeProcesses) startTimeByPid.set(proc.pid, proc.startedAt);
     // The command normally leads its own process group. In a terminal it shares ours, so match either group.
-    return scope === "all" ? members : members.filter(({ group }) => group === pid || group === ownGroup);
+    return scope === "all"
+      ? treeProcesses
+      : treeProcesses.filter(({ group }) => group === pid || group === ownGroup);
   };
 }
 
@@ -54,7 +57,7 @@ function listProcesses(envMarkers: Readonly<Record<string, string>>): ProcessInf
 }
 
 function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
-  const lines = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
+  const markerLines = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
@@ -63,17 +66,19 @@ function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo
       try {
         const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
         // The second field is the parenthesized program name, which can contain spaces and parentheses.
-        const [state = "", parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-        const startedAt = rest[16] ?? "";
+        const [state = "", parentPid, group, ...laterFields] = stat
+          .slice(stat.lastIndexOf(")") + 2)
+          .split(" ");
+        const startedAt = laterFields[16] ?? "";
         return "ZX".includes(state)
           ? []
           : [
               {
                 pid,
-                parent: Number(parent),
+                parentPid: Number(parentPid),
                 group: Number(group),
                 startedAt,
-                hasEnvMarkers: matchesEnvMarkers(pid, lines),
+                hasEnvMarkers: matchesEnvMarkers(pid, markerLines),
               },
             ];
       } catch {
@@ -83,11 +88,11 @@ function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo
     });
 }
 
-function matchesEnvMarkers(pid: number, lines: readonly string[]): boolean {
-  if (lines.length === 0) return false;
+function matchesEnvMarkers(pid: number, markerLines: readonly string[]): boolean {
+  if (markerLines.length === 0) return false;
   try {
     const environment = `\0${readFileSync(`/proc/${pid}/environ`, "utf8")}`;
-    return lines.every((line) => environment.includes(line));
+    return markerLines.every((line) => environment.includes(line));
   } catch {
     // The process belongs to another user.
     return false;
@@ -95,13 +100,19 @@ function matchesEnvMarkers(pid: number, lines: readonly string[]): boolean {
 }
 
 function listFromPs(): ProcessInfo[] {
-  const list = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
-  return list.split("\n").flatMap((line) => {
-    const [, pid, parent, group, state = "", startedAt = ""] =
+  const psOutput = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
+  return psOutput.split("\n").flatMap((line) => {
+    const [, pid, parentPid, group, state = "", startedAt = ""] =
       /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
     if (pid === undefined || state.startsWith("Z")) return [];
     return [
-      { pid: Number(pid), parent: Number(parent), group: Number(group), startedAt, hasEnvMarkers: false },
+      {
+        pid: Number(pid),
+        parentPid: Number(parentPid),
+        group: Number(group),
+        startedAt,
+        hasEnvMarkers: false,
+      },
     ];
   });
 }

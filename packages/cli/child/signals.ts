@@ -18,7 +18,7 @@ export class Signalled extends Error {
   }
 }
 
-export interface Signals extends Disposable {
+export interface SignalListener extends Disposable {
   /**
    * Aborts when the first signal arrives, unless `takeOver` has installed a handler. The abort reason is a
    * {@link Signalled}.
@@ -34,7 +34,7 @@ export interface Signals extends Disposable {
 }
 
 /** Listens for signals. Unless a handler has taken over, the first aborts `waiting` and a second exits immediately. */
-export function listenToSignals(): Signals {
+export function listenToSignals(): SignalListener {
   const waitController = new AbortController();
   const abortWait = (signal: NodeJS.Signals) => {
     const reason = new Signalled(signal);
@@ -42,19 +42,19 @@ export function listenToSignals(): Signals {
     waitController.abort(reason);
   };
   let handler = abortWait;
-  const ignored = ignoredSignals();
+  const signalsToIgnore = ignoredSignals();
   const onSignal = (signal: NodeJS.Signals) => {
-    if (!ignored.includes(signal)) handler(signal);
+    if (!signalsToIgnore.includes(signal)) handler(signal);
   };
   for (const signal of FORWARDED_SIGNALS) process.on(signal, onSignal);
   return {
     waiting: waitController.signal,
-    takeOver(forward) {
+    takeOver(forwardSignal) {
       let terminationSignal: NodeJS.Signals | undefined;
       handler = (signal) => {
         const isTermination = TERMINATION_SIGNALS.has(signal);
         if (isTermination) terminationSignal ??= signal;
-        forward(signal, isTermination);
+        forwardSignal(signal, isTermination);
       };
       if (waitController.signal.aborted) handler(waitController.signal.reason.signal);
       return {

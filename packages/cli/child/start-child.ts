@@ -3,7 +3,7 @@ import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failure.ts";
 import { type ChildCommand, spawnFailure, withInheritedSettings } from "./command.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
-import { type Scope, type TreeProcess, trackProcessTree } from "./process-tree.ts";
+import { type ProcessScope, type TreeProcess, trackProcessTree } from "./process-tree.ts";
 
 interface ChildExit {
   /** The command's exit code, or 128 + n if signal n killed it. */
@@ -12,18 +12,18 @@ interface ChildExit {
 }
 
 /** A running command. It inherits our standard streams and open descriptors. */
-export interface Child {
+export interface RunningChild {
   /** The target for `kill`: the process, or its group if it has its own. */
   readonly target: number;
   readonly ended: Promise<ChildExit>;
   /** Sends a signal to the command, or to its whole process group. */
   send(signal: NodeJS.Signals): void;
   /** Lists the command's running processes, including those outside its group. */
-  listProcesses(scope: Scope): readonly TreeProcess[];
+  listProcesses(scope: ProcessScope): readonly TreeProcess[];
 }
 
 /** The descriptors that were open before Node opened its own. */
-const inherited = inheritedDescriptors();
+const descriptorsToInherit = inheritedDescriptors();
 
 /**
  * Whether any standard stream is a terminal. If so, the command must stay in the foreground process group to read
@@ -34,11 +34,14 @@ export function isAttachedToTerminal(): boolean {
 }
 
 /**
- * @param onTarget - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
+ * @param onKillTarget - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
  * command may already be running by then.
  * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
  */
-export async function startChild(command: ChildCommand, onTarget: (target: number) => void): Promise<Child> {
+export async function startChild(
+  command: ChildCommand,
+  onKillTarget: (target: number) => void,
+): Promise<RunningChild> {
   const [file = "", ...args] = withInheritedSettings(command);
   const hasOwnGroup = process.platform !== "win32" && !isAttachedToTerminal();
   const child = spawn(file, args, {
@@ -49,7 +52,7 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
   });
   const { pid = 0 } = child;
   const target = hasOwnGroup ? -pid : pid;
-  if (pid > 0) onTarget(target);
+  if (pid > 0) onKillTarget(target);
   const ended = waitForExit(child);
   await waitForSpawn(child, file);
   return {
@@ -75,9 +78,9 @@ export function sendSignal(target: number, signal: NodeJS.Signals): void {
 }
 
 function buildStdio(): (number | "ignore")[] {
-  const maxDescriptor = Math.max(2, ...inherited);
+  const maxDescriptor = Math.max(2, ...descriptorsToInherit);
   return Array.from({ length: maxDescriptor + 1 }, (_, descriptor) =>
-    descriptor <= 2 || inherited.includes(descriptor) ? descriptor : "ignore",
+    descriptor <= 2 || descriptorsToInherit.includes(descriptor) ? descriptor : "ignore",
   );
 }
 

@@ -3,9 +3,9 @@ import type { Lease } from "@holdfast/sdk";
 import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
 import type { ChildCommand } from "./command.ts";
-import type { Scope } from "./process-tree.ts";
-import { Signalled, type Signals } from "./signals.ts";
-import { type Child, isAttachedToTerminal, sendSignal, startChild } from "./start-child.ts";
+import type { ProcessScope } from "./process-tree.ts";
+import { type SignalListener, Signalled } from "./signals.ts";
+import { isAttachedToTerminal, type RunningChild, sendSignal, startChild } from "./start-child.ts";
 import { startWatchdog } from "./watchdog.ts";
 
 export interface HeldLease {
@@ -23,7 +23,7 @@ export interface CommandResult {
 /** How often to check for processes that are still running after the command exits. */
 const POLL_INTERVAL_MS = 50;
 const MAX_KILL_ATTEMPTS = 20;
-const MAX_MARGIN_MS = 250;
+const MAX_EARLY_STOP_MS = 250;
 
 /**
  * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost or has only `graceMs` left,
@@ -40,7 +40,7 @@ export async function supervise(
   command: ChildCommand,
   heldLease: HeldLease,
   graceMs: number,
-  signals: Signals,
+  signals: SignalListener,
   lostMessage: string,
 ): Promise<CommandResult> {
   // Extend a short lease now. A legacy lock service grants a waiter only a short lease until its first renewal.
@@ -49,7 +49,7 @@ export async function supervise(
   const watchdog = startWatchdog(graceMs, command.env);
   try {
     const child = await startChild(command, watchdog.watch);
-    using forwarding = forwardSignals(child, signals, graceMs);
+    using signalForwarder = forwardSignals(child, signals, graceMs);
     const lossWatcher = watchLeaseLoss(child, heldLease, graceMs);
     const { exitCode, signal } = await child.ended;
     lossWatcher.stop();
@@ -57,7 +57,7 @@ export async function supervise(
       await stopRemainingProcesses(child, lossWatcher.killAt(), "all");
       throw new Failure(EXIT.lost, `${lostMessage}; the command exited with code ${exitCode}.`);
     }
-    const wasInterrupted = forwarding.endRequested;
+    const wasInterrupted = signalForwarder.endRequested;
     if (wasInterrupted) await stopRemainingProcesses(child, performance.now() + graceMs, "group");
     // If SIGINT killed the command, make the CLI die from SIGINT too. A shell loop stops on SIGINT but continues after
     // a normal exit code.
@@ -69,16 +69,16 @@ export async function supervise(
 }
 
 /** Without a terminal, a second Ctrl-C kills the command. */
-function forwardSignals(child: Child, signals: Signals, graceMs: number) {
+function forwardSignals(child: RunningChild, signals: SignalListener, graceMs: number) {
   const sharesTerminal = isAttachedToTerminal();
   let endRequested = false;
-  let keyPressedAt = Number.NEGATIVE_INFINITY;
-  const registration = signals.takeOver((signal, isTermination) => {
+  let interruptKeyPressedAt = Number.NEGATIVE_INFINITY;
+  const handlerRegistration = signals.takeOver((signal, isTermination) => {
     // The terminal sends these to the whole foreground group, so the command already received them.
     if (sharesTerminal && (signal === "SIGINT" || signal === "SIGQUIT")) {
-      keyPressedAt = performance.now();
+      interruptKeyPressedAt = performance.now();
     } else if (isTermination) {
-      signalAll(child, signal === "SIGINT" && endRequested ? "SIGKILL" : signal, "group");
+      signalAllProcesses(child, signal === "SIGINT" && endRequested ? "SIGKILL" : signal, "group");
       endRequested = true;
     } else child.send(signal);
   });
@@ -86,33 +86,33 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
     get endRequested() {
       // Treat Ctrl-C as a request to stop only if it was pressed recently. Interactive programs keep running after
       // Ctrl-C, so if one exits much later, Ctrl-C wasn't the cause.
-      return endRequested || performance.now() - keyPressedAt < graceMs;
+      return endRequested || performance.now() - interruptKeyPressedAt < graceMs;
     },
-    [Symbol.dispose]: () => registration[Symbol.dispose](),
+    [Symbol.dispose]: () => handlerRegistration[Symbol.dispose](),
   };
 }
 
-function watchLeaseLoss(child: Child, heldLease: HeldLease, graceMs: number) {
+function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: number) {
   // Stop the command slightly early, because timers and process exits are delayed on a busy machine.
-  const marginMs = Math.min(graceMs / 10, MAX_MARGIN_MS);
+  const earlyStopMs = Math.min(graceMs / 10, MAX_EARLY_STOP_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
   const onLeaseLost = () => {
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
-    // `signalAll` searches for descendants, which is slow on a busy machine. So start this timer before sending
+    // `signalAllProcesses` searches for descendants, which is slow on a busy machine. So start this timer before sending
     // SIGTERM, and when it fires, kill the command itself before searching.
     timer = setTimeout(() => {
       child.send("SIGKILL");
-      signalAll(child, "SIGKILL", "all");
+      signalAllProcesses(child, "SIGKILL", "all");
     }, graceMs);
     printMessage("the lock was lost, can't be renewed, or is near its time limit; stopping the command.");
-    signalAll(child, "SIGTERM", "all");
+    signalAllProcesses(child, "SIGTERM", "all");
   };
   // Each renewal extends the lease, so check the remaining time again.
   const checkLease = () => {
-    const remainingMs = heldLease.lease.remainingMs() - graceMs - marginMs;
+    const remainingMs = heldLease.lease.remainingMs() - graceMs - earlyStopMs;
     if (remainingMs <= 0) onLeaseLost();
     else timer = setTimeout(checkLease, remainingMs);
   };
@@ -133,7 +133,7 @@ function watchLeaseLoss(child: Child, heldLease: HeldLease, graceMs: number) {
 }
 
 /** Signals the command's processes. Returns false if there are none. */
-function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean {
+function signalAllProcesses(child: RunningChild, signal: NodeJS.Signals, scope: ProcessScope): boolean {
   // List the processes before signaling. Once a shell exits, its children are reparented and are harder to find.
   const processes = child.listProcesses(scope);
   child.send(signal);
@@ -150,9 +150,17 @@ function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean 
  * Waits for the command's remaining processes to exit, and kills any still running at `killAt`. Processes can remain
  * because a signaled shell exits immediately, while the commands it started keep running.
  */
-async function stopRemainingProcesses(child: Child, killAt: number, scope: Scope): Promise<void> {
+async function stopRemainingProcesses(
+  child: RunningChild,
+  killAt: number,
+  scope: ProcessScope,
+): Promise<void> {
   while (performance.now() < killAt && child.listProcesses(scope).length > 0) await sleep(POLL_INTERVAL_MS);
   // Repeat in case a process was just starting.
-  for (let attempts = 0; attempts < MAX_KILL_ATTEMPTS && signalAll(child, "SIGKILL", scope); attempts++)
+  for (
+    let attempts = 0;
+    attempts < MAX_KILL_ATTEMPTS && signalAllProcesses(child, "SIGKILL", scope);
+    attempts++
+  )
     await sleep(POLL_INTERVAL_MS);
 }

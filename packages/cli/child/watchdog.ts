@@ -20,7 +20,7 @@ export interface Watchdog {
 //
 // If the pipe closes before a PID arrives, the CLI died while spawning the command. In that case, the shell uses the
 // same two variables to find the command.
-const SCRIPT = `
+const WATCHDOG_SCRIPT = `
 target=
 while read -r line; do target=$line; done
 group() { read -r stat <"/proc/$1/stat" && set -- \${stat##*) } && echo "$3"; }
@@ -60,10 +60,10 @@ const NOOP_WATCHDOG: Watchdog = { watch: () => {}, dismiss: () => {} };
  */
 export function startWatchdog(graceMs: number, envMarkers: Readonly<Record<string, string>>): Watchdog {
   if (process.platform === "win32") return NOOP_WATCHDOG;
-  const lines = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${envMarkers[name]}`);
+  const markerLines = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${envMarkers[name]}`);
   const shell = spawn(
     "/bin/sh",
-    ["-c", SCRIPT, "holdfast-guard", String(Math.ceil(graceMs / 100)), ...lines],
+    ["-c", WATCHDOG_SCRIPT, "holdfast-guard", String(Math.ceil(graceMs / 100)), ...markerLines],
     {
       stdio: ["pipe", "ignore", "ignore"],
       cwd: "/",

@@ -46,13 +46,13 @@ export function parseDurationArg(text: string): number {
 /** Creates a duration option whose value is stored under the SDK's option name. */
 export function durationOption(
   flags: string,
-  name: string,
+  attributeName: string,
   description: string,
   defaultValue?: string,
 ): Option {
   const option = new Option(flags, description).argParser(parseDurationArg);
   if (defaultValue !== undefined) option.default(parseDurationArg(defaultValue), defaultValue);
-  return Object.assign(option, { attributeName: () => name });
+  return Object.assign(option, { attributeName: () => attributeName });
 }
 
 export function choiceOption(flags: string, description: string, values: readonly string[]): Option {

@@ -8,11 +8,11 @@ import {
   scriptsCheck,
   sha1Check,
 } from "../doctor/checks/commands.ts";
-import { isFirstDuplicateCheck, jobDuplicateCheck, onceDuplicateCheck } from "../doctor/checks/duplicates.ts";
+import { duplicateIsFirstCheck, jobDuplicateCheck, onceDuplicateCheck } from "../doctor/checks/duplicates.ts";
 import { costCheck, handoverCheck } from "../doctor/checks/handover.ts";
 import { keyTtlsCheck } from "../doctor/checks/key-ttls.ts";
 import { requestSizeCheck, scriptLimitCheck } from "../doctor/checks/limits.ts";
-import { replicasCheck, slotsCheck } from "../doctor/checks/nodes.ts";
+import { hashSlotsCheck, replicasCheck } from "../doctor/checks/nodes.ts";
 import { readRegionsCheck } from "../doctor/checks/read-regions.ts";
 import { scriptErrorsCheck } from "../doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../doctor/checks/script-memory.ts";
@@ -36,7 +36,7 @@ const CHECKS: readonly Check[] = [
   sha1Check,
   channelsCheck,
   keyLockingCheck,
-  slotsCheck,
+  hashSlotsCheck,
   evictionCheck,
   replicasCheck,
   readRegionsCheck,
@@ -49,7 +49,7 @@ const CHECKS: readonly Check[] = [
   handoverCheck,
   onceDuplicateCheck,
   jobDuplicateCheck,
-  isFirstDuplicateCheck,
+  duplicateIsFirstCheck,
   costCheck,
 ];
 

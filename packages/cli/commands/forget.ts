@@ -1,8 +1,8 @@
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
 import {
-  canBeKey,
   type ForgetResult,
-  keyOfLock,
+  hasValidKeyLength,
+  keyFromLockName,
   NOT_FORGOTTEN_MESSAGES,
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
@@ -23,9 +23,10 @@ export interface BreakOptions extends ConnectOptions {
 }
 
 export async function forgetOnceKey(key: string, options: BreakOptions): Promise<void> {
-  if (!canBeKey(key)) throw usageError(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
-  const state = await withConnection(options, ({ once }) => forget(once, key, options));
-  if (state === "free" && keyOfLock(key) !== undefined)
+  if (!hasValidKeyLength(key))
+    throw usageError(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
+  const state = await withConnection(options, ({ once }) => confirmAndForget(once, key, options));
+  if (state === "free" && keyFromLockName(key) !== undefined)
     printMessage('Omit the "once:" prefix unless your application includes it in the key.');
   reportResult(key, state, options);
 }
@@ -45,11 +46,15 @@ export async function forgetRequest(requestKey: string, options: BreakOptions): 
         EXIT.conflict,
         `Multiple requests match, so nothing was cleared. Pass one of their keys to --forget:\n${matchingKeys.join("\n")}`,
       );
-    reportResult(key ?? null, key === undefined ? "free" : await forget(once, key, options), options);
+    reportResult(
+      key ?? null,
+      key === undefined ? "free" : await confirmAndForget(once, key, options),
+      options,
+    );
   });
 }
 
-async function forget(
+async function confirmAndForget(
   once: OnceKeys,
   key: string,
   { reason, fence, yes }: BreakOptions,

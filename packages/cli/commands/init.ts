@@ -6,7 +6,7 @@ import { EXIT, Failure } from "../failure.ts";
 import { print } from "../output/text.ts";
 import { planWorkerProject } from "../worker-project.ts";
 
-const HELP = `
+const HELP_TEXT = `
 Run this command in a directory where the holdfast package is installed. It adds entries to package.json and
 .gitignore, and doesn't overwrite existing files.
 `;
@@ -24,7 +24,7 @@ export function initCommand(parent: Command): void {
     .command("init")
     .description("scaffold the lock service as a Cloudflare Worker in the current directory")
     .option("--no-install", "skip installing wrangler and the Worker's dependencies")
-    .addHelpText("after", HELP)
+    .addHelpText("after", HELP_TEXT)
     .action(({ install }: { install: boolean }) => {
       for (const [path, text] of planWorkerProject(process.cwd())) {
         mkdirSync(dirname(path), { recursive: true });

@@ -1,10 +1,10 @@
 import { HoldfastError, type Inspection } from "@holdfast/sdk";
 import { taskLock } from "@holdfast/sdk/cron";
 import {
-  canBeKey,
   candidateKeys,
   type ExplainedKey,
-  keyOfLock,
+  hasValidKeyLength,
+  keyFromLockName,
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
@@ -14,10 +14,10 @@ import type { OnceKeys } from "../once-keys.ts";
 import { formatLock, lockToJson } from "../output/locks.ts";
 import { formatOnceKey, onceKeyToJson } from "../output/once-keys.ts";
 import { printMessage } from "../output/text.ts";
-import { addShowOptions, printOrWatch, type ShowOptions } from "./ls-and-history.ts";
+import { addOutputOptions, type OutputOptions, printOrWatch } from "./ls-and-history.ts";
 import { readCallerIdentity } from "./prompt.ts";
 
-interface InspectOptions extends ShowOptions {
+interface InspectOptions extends OutputOptions {
   readonly request?: string;
   readonly result?: boolean;
 }
@@ -41,17 +41,17 @@ export function inspectCommand(parent: Command): void {
     .option("--request <key>", "look up a request by its Idempotency-Key instead of passing a name")
     .option("--result", "include the stored result of the once() key or request")
     .addHelpText("after", EXAMPLES);
-  addShowOptions(command).action(async (name: string | undefined, options: InspectOptions) => {
+  addOutputOptions(command).action(async (name: string | undefined, options: InspectOptions) => {
     const { request } = options;
     if (name !== undefined && request === undefined)
-      return withConnection(options, (connection) => showName(connection, name, options));
+      return withConnection(options, (connection) => showLockOrKey(connection, name, options));
     if (name !== undefined || !request) throw usageError("inspect needs either a name or --request <key>.");
     const keys = await possibleOnceKeys(await readCallerIdentity(), request);
     await withConnection(options, ({ once }) => showRequest(once, keys, options));
   });
 }
 
-const NO_REQUEST_MESSAGE =
+const REQUEST_NOT_STORED_MESSAGE =
   "Nothing is stored for this request. If you entered the exact caller and key, the next retry will run.";
 
 function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOptions): Promise<void> {
@@ -59,40 +59,44 @@ function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOp
     options,
     () => once.inspect(keys, { withResult: options.result ?? false }),
     (reports) => ({ once: reports.map(onceKeyToJson) }),
-    (reports) => reports.map(formatOnceKey).join("\n\n") || NO_REQUEST_MESSAGE,
+    (reports) => reports.map(formatOnceKey).join("\n\n") || REQUEST_NOT_STORED_MESSAGE,
   );
 }
 
-async function showName({ locks, once }: Connection, name: string, options: InspectOptions): Promise<void> {
+async function showLockOrKey(
+  { locks, once }: Connection,
+  name: string,
+  options: InspectOptions,
+): Promise<void> {
   // `name` can be a regular lock or a `once` key, which has a lock of its own. Normally we show the regular lock. If
   // the API key can read only the `once` key's lock, we show that one.
   const onceLockName = taskLock({ once: name });
   const canOnlyReadOnceLock =
-    canBeKey(name) && !(await once.canRead(name)) && (await once.canRead(onceLockName));
+    hasValidKeyLength(name) && !(await once.canRead(name)) && (await once.canRead(onceLockName));
   let hasWarned = false;
-  function warn(reason: string): void {
+  function warnOnce(reason: string): void {
     if (!hasWarned) printMessage(`Can't check whether this is a once() key: ${reason}`);
     hasWarned = true;
   }
 
-  async function read(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
+  async function readLockAndKeys(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
     const lock = await locks.inspect(canOnlyReadOnceLock ? onceLockName : name);
     const reports = await findOnceKeys(once, name, options.result).catch((error: unknown) => {
       // Still show the lock if the `once` lookup fails. That happens if the Redis user can only read locks, or if the
       // lock service can reach only its quorum nodes.
       if (!(error instanceof HoldfastError)) throw error;
-      warn(error.message);
+      warnOnce(error.message);
       return [];
     });
-    const isUnknown = lock.kind === undefined && keyOfLock(lock.name) === undefined;
-    if (isUnknown && !options.json && !(await once.canRead(onceLockName)))
-      warn("your API key doesn't have access to once() keys with this name.");
+    const isUnknownLock = lock.kind === undefined && keyFromLockName(lock.name) === undefined;
+    if (isUnknownLock && !options.json && !(await once.canRead(onceLockName)))
+      warnOnce("your API key doesn't have access to once() keys with this name.");
     return { lock, reports };
   }
 
   return printOrWatch(
     options,
-    read,
+    readLockAndKeys,
     ({ lock, reports }) => ({
       ...lockToJson(lock),
       ...(reports.length > 0 && { once: reports.map(onceKeyToJson) }),

@@ -10,7 +10,7 @@ interface KeysOptions extends ServiceOptions {
   readonly json?: boolean;
 }
 
-interface CreateOptions extends KeysOptions {
+interface CreateKeyOptions extends KeysOptions {
   readonly label: string;
   readonly scope: readonly string[];
   readonly prefix?: readonly string[];
@@ -19,7 +19,7 @@ interface CreateOptions extends KeysOptions {
   readonly expiresInMs?: number;
 }
 
-const HELP = `
+const HELP_TEXT = `
 Connects to the lock service at HOLDFAST_URL. HOLDFAST_API_KEY must be the operator key or have the locks:admin scope.
 
 Examples:
@@ -29,12 +29,12 @@ Examples:
 `;
 
 export function keysCommand(parent: Command): void {
-  const keys = parent
+  const keysGroup = parent
     .command("keys")
     .description("create, list, and revoke a lock service's API keys")
-    .addHelpText("after", HELP);
-  const subcommand = (name: string, description: string) =>
-    keys
+    .addHelpText("after", HELP_TEXT);
+  const addSubcommand = (name: string, description: string) =>
+    keysGroup
       .command(name)
       .description(description)
       .option("--tenant <name>", "tenant that owns the keys (default: your API key's tenant)")
@@ -42,7 +42,7 @@ export function keysCommand(parent: Command): void {
       .option("--connection <file>", "also read connection settings from a file of NAME=value lines")
       .option("--json", "output as JSON");
 
-  subcommand("create", "create an API key and print it (shown only once)")
+  addSubcommand("create", "create an API key and print it (shown only once)")
     .requiredOption("--label <text>", "description of what the key is for")
     .requiredOption(
       "--scope <scope>",
@@ -61,14 +61,14 @@ export function keysCommand(parent: Command): void {
     .addOption(
       durationOption("--expires-in <duration>", "expiresInMs", "time until the key expires (default: never)"),
     )
-    .action(create);
-  subcommand("list", "list API keys (secrets aren't shown)").action(list);
-  subcommand("revoke", "revoke an API key").argument("<id>", "key ID (see keys list)").action(revoke);
+    .action(createKey);
+  addSubcommand("list", "list API keys (secrets aren't shown)").action(listKeys);
+  addSubcommand("revoke", "revoke an API key").argument("<id>", "key ID (see keys list)").action(revokeKey);
 }
 
-async function create(options: CreateOptions): Promise<void> {
+async function createKey(options: CreateKeyOptions): Promise<void> {
   const { label, scope, prefix, maxTtlMs, rate, expiresInMs } = options;
-  const created = await serviceApi(options)<KeyInfo & { key: string }>("POST", "v1/keys", {
+  const createdKey = await serviceApi(options)<KeyInfo & { key: string }>("POST", "v1/keys", {
     label,
     scopes: scope,
     prefixes: prefix,
@@ -76,19 +76,19 @@ async function create(options: CreateOptions): Promise<void> {
     rateLimit: rate,
     expiresAt: expiresInMs === undefined ? undefined : Date.now() + expiresInMs,
   });
-  if (options.json) return print(JSON.stringify(created, undefined, 2));
-  printMessage(formatKeyInfo(created));
+  if (options.json) return print(JSON.stringify(createdKey, undefined, 2));
+  printMessage(formatKeyInfo(createdKey));
   // Only the key goes to stdout, so it can be piped into a secret store.
-  print(created.key);
+  print(createdKey.key);
 }
 
-async function list(options: KeysOptions): Promise<void> {
-  const call = serviceApi(options);
+async function listKeys(options: KeysOptions): Promise<void> {
+  const callService = serviceApi(options);
   const keys: KeyInfo[] = [];
   let cursor: string | undefined;
   do {
     const query = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
-    const page = await call<{ keys: KeyInfo[]; cursor?: string }>("GET", `v1/keys${query}`);
+    const page = await callService<{ keys: KeyInfo[]; cursor?: string }>("GET", `v1/keys${query}`);
     // Pages go from newest to oldest.
     keys.unshift(...page.keys);
     cursor = page.cursor;
@@ -97,7 +97,7 @@ async function list(options: KeysOptions): Promise<void> {
   else print(keys.map(formatKeyInfo).join("\n") || "There are no keys.");
 }
 
-async function revoke(id: string, options: KeysOptions): Promise<void> {
+async function revokeKey(id: string, options: KeysOptions): Promise<void> {
   // Validate locally so that a full API key never ends up in a URL.
   if (!/^[0-9A-Za-z]{12}$/.test(id))
     throw usageError(
@@ -110,7 +110,7 @@ async function revoke(id: string, options: KeysOptions): Promise<void> {
 }
 
 function formatKeyInfo({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
-  const parts = [
+  const fieldTexts = [
     id,
     JSON.stringify(label),
     tenant !== undefined && `tenant ${tenant}`,
@@ -119,7 +119,7 @@ function formatKeyInfo({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresA
     maxTtlMs !== undefined && `max TTL ${maxTtlMs} ms`,
     expiresAt !== undefined && `expires ${formatTimestamp(expiresAt)}`,
   ];
-  return escapeUnprintable(parts.filter((part) => part !== false).join("  "));
+  return escapeUnprintable(fieldTexts.filter((part) => part !== false).join("  "));
 }
 
 function appendUnique(value: string, previous: readonly string[] = []): readonly string[] {
@@ -134,10 +134,10 @@ function addScope(value: string, previous?: readonly string[]): readonly string[
 
 /** Parses `600/1m`, or `600/m`. */
 function parseRate(text: string): KeyInfo["rateLimit"] {
-  const [, requests, window = ""] = /^(\d+)\/(.+)$/.exec(text) ?? [];
+  const [, requests, windowText = ""] = /^(\d+)\/(.+)$/.exec(text) ?? [];
   if (requests === undefined) throw new InvalidArgumentError("Expected a rate such as 600/1m.");
   return {
     requests: Number(requests),
-    windowMs: parseDurationArg(/^\d/.test(window) ? window : `1${window}`),
+    windowMs: parseDurationArg(/^\d/.test(windowText) ? windowText : `1${windowText}`),
   };
 }

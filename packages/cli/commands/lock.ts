@@ -80,9 +80,9 @@ export function lockCommand(parent: Command, cli: CliContext): void {
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
   addHoldOptions(command, "lock").action(async (name: string, options: LockOptions) => {
     // A lease can't outlast `--max-hold`, so shorten the default TTL to fit.
-    const limitMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
-    const ttlMs = Math.min(options.ttlMs, Math.max(limitMs ?? options.ttlMs, MIN_TTL_MS));
-    cli.end(await lock(name, { ...options, ttlMs }, cli));
+    const ttlCapMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
+    const ttlMs = Math.min(options.ttlMs, Math.max(ttlCapMs ?? options.ttlMs, MIN_TTL_MS));
+    cli.end(await runUnderLock(name, { ...options, ttlMs }, cli));
   });
 }
 
@@ -90,7 +90,7 @@ function parseWait(text: string): number {
   return text === "forever" ? Number.POSITIVE_INFINITY : parseDurationArg(text);
 }
 
-export function addHoldOptions(command: Command, subject: string): Command {
+export function addHoldOptions(command: Command, blockedSubject: string): Command {
   const graceHelp = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(
     command
@@ -98,7 +98,7 @@ export function addHoldOptions(command: Command, subject: string): Command {
         durationOption(
           "--ttl <duration>",
           "ttlMs",
-          `how long the ${subject} stays blocked after a crash`,
+          `how long the ${blockedSubject} stays blocked after a crash`,
           "30s",
         ),
       )
@@ -110,7 +110,7 @@ export function addHoldOptions(command: Command, subject: string): Command {
   );
 }
 
-async function lock(name: string, options: LockOptions, cli: CliContext): Promise<number> {
+async function runUnderLock(name: string, options: LockOptions, cli: CliContext): Promise<number> {
   const { shell = false } = options;
   const argv = readCommand(cli, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
   const graceMs = chooseGraceMs(options);
@@ -135,7 +135,7 @@ async function lock(name: string, options: LockOptions, cli: CliContext): Promis
         );
         return result.exitCode;
       } finally {
-        await release(lease);
+        await releaseOrWarn(lease);
       }
     },
     signals.waiting,
@@ -159,7 +159,7 @@ export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
 }
 
 /** Releases the lease without throwing, so the CLI exits with the command's code even if the store doesn't respond. */
-async function release(lease: Lease): Promise<void> {
+async function releaseOrWarn(lease: Lease): Promise<void> {
   try {
     await lease.release();
   } catch {

@@ -9,7 +9,7 @@ import { formatLocks, lockToJson } from "../output/locks.ts";
 import { print } from "../output/text.ts";
 import { addConnectionOptions, integerParser, parseDurationArg } from "./common-options.ts";
 
-export interface ShowOptions extends ConnectOptions {
+export interface OutputOptions extends ConnectOptions {
   readonly json?: boolean;
   /** The interval in milliseconds; `true` for the default. */
   readonly watch?: number | true;
@@ -30,12 +30,12 @@ export function lsCommand(parent: Command): void {
     .description("list currently and recently held locks")
     .option("--prefix <prefix>", "only list locks whose names start with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
-  addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
-    const list = options.watch === undefined ? scanLocks : watchLocks;
-    const json = ({ locks, note }: LockList) => ({ locks: locks.map(lockToJson), note });
-    const text = ({ locks, note }: LockList) => formatLocks(locks) + (note ? `\n\n${note}` : "");
+  addOutputOptions(command).action(async (options: OutputOptions & { readonly prefix: string }) => {
+    const listLocks = options.watch === undefined ? scanLocks : watchLocks;
+    const toJson = ({ locks, note }: LockList) => ({ locks: locks.map(lockToJson), note });
+    const toText = ({ locks, note }: LockList) => formatLocks(locks) + (note ? `\n\n${note}` : "");
     await withConnection(options, ({ locks }) =>
-      printOrWatch(options, () => list(locks, options.prefix), json, text),
+      printOrWatch(options, () => listLocks(locks, options.prefix), toJson, toText),
     );
   });
 }
@@ -54,20 +54,20 @@ export function historyCommand(parent: Command): void {
     .option("--limit <n>", "number of runs to show", integerParser(1, 200), 20)
     .option("--prefix <prefix>", "only list jobs whose names start with this prefix", "")
     .addHelpText("after", HISTORY_EXAMPLES);
-  addShowOptions(command).action(
+  addOutputOptions(command).action(
     async (
       job: string | undefined,
-      options: ShowOptions & { readonly limit: number; readonly prefix: string },
+      options: OutputOptions & { readonly limit: number; readonly prefix: string },
     ) => {
       const { limit, prefix } = options;
       await withConnection(options, async ({ jobs, locks }) => {
         const cron = createCronOver({ commands: jobs, locks });
         if (job === undefined) {
-          const json = (jobs: JobStatus[]) => ({ jobs: jobs.map(jobToJson) });
-          return printOrWatch(options, () => listAllJobs(cron, prefix), json, formatJobs);
+          const toJson = (jobs: JobStatus[]) => ({ jobs: jobs.map(jobToJson) });
+          return printOrWatch(options, () => listAllJobs(cron, prefix), toJson, formatJobs);
         }
-        const json = (runs: readonly RunRecord[]) => ({ job, runs: runs.map(runToJson) });
-        return printOrWatch(options, () => cron.history(job, { limit }), json, formatRuns);
+        const toJson = (runs: readonly RunRecord[]) => ({ job, runs: runs.map(runToJson) });
+        return printOrWatch(options, () => cron.history(job, { limit }), toJson, formatRuns);
       });
     },
   );
@@ -87,7 +87,7 @@ async function listAllJobs(cron: Cron, prefix: string): Promise<JobStatus[]> {
 const DEFAULT_WATCH_INTERVAL_MS = 2000;
 const CLEAR_SCREEN = "\u001b[H\u001b[2J\u001b[3J";
 
-export function addShowOptions(command: Command): Command {
+export function addOutputOptions(command: Command): Command {
   return addConnectionOptions(
     command
       .option("--json", "output as JSON")
@@ -102,21 +102,24 @@ function parseWatchInterval(text: string): number {
 }
 
 /**
- * Prints the result of `read` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch` prints
+ * Prints the result of `readResult` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch` prints
  * one line per result.
  */
 export async function printOrWatch<T>(
-  { json = false, watch }: ShowOptions,
-  read: () => Promise<T>,
+  { json = false, watch }: OutputOptions,
+  readResult: () => Promise<T>,
   asJson: (result: T) => object,
   asText: (result: T) => string,
 ): Promise<void> {
-  const printOnce = watch === undefined;
+  const isSinglePrint = watch === undefined;
   for (;;) {
-    const result = await read();
-    if (json) print(JSON.stringify(asJson(result), undefined, printOnce ? 2 : 0));
-    else print(printOnce ? asText(result) : `${process.stdout.isTTY ? CLEAR_SCREEN : ""}${asText(result)}\n`);
-    if (printOnce) return;
+    const result = await readResult();
+    if (json) print(JSON.stringify(asJson(result), undefined, isSinglePrint ? 2 : 0));
+    else
+      print(
+        isSinglePrint ? asText(result) : `${process.stdout.isTTY ? CLEAR_SCREEN : ""}${asText(result)}\n`,
+      );
+    if (isSinglePrint) return;
     await sleep(watch === true ? DEFAULT_WATCH_INTERVAL_MS : watch);
   }
 }

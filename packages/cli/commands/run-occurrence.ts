@@ -6,9 +6,12 @@ import { systemTimeZone } from "../time-zone.ts";
 // Maps a `holdfast run` invocation to an occurrence.
 
 /** How late a run on GitHub Actions can be before it counts as missed. Scheduled runs often start 40 minutes late. */
-const GITHUB_DELAY_MS = 3_600_000;
+const GITHUB_MAX_DELAY_MS = 3_600_000;
 
-type Flags = Pick<CronRunOptions, "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect"> & {
+type OccurrenceFlags = Pick<
+  CronRunOptions,
+  "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect"
+> & {
   readonly verbose?: boolean;
 };
 
@@ -21,21 +24,21 @@ export function isOnGitHub(): boolean {
   return process.env.GITHUB_ACTIONS === "true";
 }
 
-export function describeTrigger(flags: Flags): RunTrigger {
+export function describeTrigger(flags: OccurrenceFlags): RunTrigger {
   // On GitHub, treat `--schedule` as `--fired-by`. All of a workflow's cron entries run the same steps, so the flag can
   // only mean the entry that triggered this run.
   const scheduleIsTrigger = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (scheduleIsTrigger ? flags.schedule : undefined);
   // Workflows pass in `github.event.schedule`, which is empty for a manual run.
   if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: {} };
-  const expression = firedBy ?? flags.schedule;
-  const timeZone = flags.timeZone ?? defaultTimeZone(expression, flags);
+  const cronExpression = firedBy ?? flags.schedule;
+  const timeZone = flags.timeZone ?? defaultTimeZone(cronExpression, flags);
   const options = {
-    ...(isOnGitHub() && { missedAfterMs: GITHUB_DELAY_MS }),
+    ...(isOnGitHub() && { missedAfterMs: GITHUB_MAX_DELAY_MS }),
     ...(flags.schedule !== undefined && { schedule: flags.schedule }),
     ...(firedBy !== undefined && { firedBy }),
     ...(timeZone !== undefined && { timeZone }),
-    ...(expression !== undefined && { onMissed: reportMissed }),
+    ...(cronExpression !== undefined && { onMissed: reportMissed }),
   };
   return { options, origin: { isZoneAssumed: flags.timeZone === undefined, mayBeLate: isGitHubSchedule() } };
 }
@@ -54,21 +57,24 @@ function isGitHubSchedule(): boolean {
  * real run may start within the same minute.
  */
 function manualOccurrenceName(): string {
-  const id = process.env.GITHUB_RUN_ID;
-  return id ? `by hand, run ${id}` : manualOccurrence(Date.now());
+  const githubRunId = process.env.GITHUB_RUN_ID;
+  return githubRunId ? `by hand, run ${githubRunId}` : manualOccurrence(Date.now());
 }
 
 /**
  * Returns the machine's time zone if the schedule needs one. Prints the zone only if stderr is a terminal or --verbose
  * is set. Users can also find the zone in `holdfast history`.
  */
-function defaultTimeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
-  const zone = expression === undefined ? undefined : systemTimeZone(expression, dialect);
+function defaultTimeZone(
+  cronExpression: string | undefined,
+  { dialect, verbose }: OccurrenceFlags,
+): string | undefined {
+  const zone = cronExpression === undefined ? undefined : systemTimeZone(cronExpression, dialect);
   if (zone !== undefined && (verbose || process.stderr.isTTY))
     printMessage(`the schedule uses this machine's time zone (${zone}); use --time-zone to change it.`);
   return zone;
 }
 
-function reportMissed(missed: readonly Missed[]): void {
-  for (const { occurrence, state } of missed) printMessage(`missed: ${occurrence} (${state})`);
+function reportMissed(missedRuns: readonly Missed[]): void {
+  for (const { occurrence, state } of missedRuns) printMessage(`missed: ${occurrence} (${state})`);
 }

@@ -19,7 +19,7 @@ interface ServeOptions extends ConnectOptions {
 const DEFAULT_PORT = 8787;
 const parsePort = integerParser(0, 65_535);
 
-const HELP = `
+const HELP_TEXT = `
 Choose the database with these environment variables (see docs/reference/service.md for all settings):
   UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
   HOLDFAST_REDIS_URL                                    Redis over TCP (redis:// or rediss://)
@@ -46,7 +46,7 @@ export function serveCommand(parent: Command): void {
       parsePort,
     )
     .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
-    .addHelpText("after", HELP);
+    .addHelpText("after", HELP_TEXT);
   addConnectionOptions(command).action(async (options: ServeOptions) => {
     using signals = listenToSignals();
     await serve(options, signals.waiting);
@@ -80,21 +80,22 @@ async function serve(
         throw new Failure(EXIT.unavailable, `cannot open the database: ${error.message}`);
       });
   try {
-    const key = env.HOLDFAST_API_KEY ?? (inMemory ? randomBytes(24).toString("base64url") : undefined);
+    const apiKey = env.HOLDFAST_API_KEY ?? (inMemory ? randomBytes(24).toString("base64url") : undefined);
     const variables = {
       ...(inMemory && { HOLDFAST_ALLOWED_ORIGINS: LOOPBACK_ORIGINS }),
       ...env,
       ...database.variables,
-      ...(key && { HOLDFAST_API_KEY: key }),
+      ...(apiKey && { HOLDFAST_API_KEY: apiKey }),
       ...(namespace !== undefined && { HOLDFAST_NAMESPACE: namespace }),
     };
     const server = await startServer({ ...listenOptions, variables, site: SITE }).catch((error) => {
       throw toStartupFailure(error, listenOptions);
     });
-    const lines = [`the lock service and its dashboard are at ${server.url}`];
-    if (inMemory) lines.push("Locks are stored in memory and will be lost when the service stops.");
-    if (key !== env.HOLDFAST_API_KEY) lines.push(`HOLDFAST_API_KEY is not set; using ${key} for this run`);
-    printMessage(lines.join("\n"));
+    const startupLines = [`the lock service and its dashboard are at ${server.url}`];
+    if (inMemory) startupLines.push("Locks are stored in memory and will be lost when the service stops.");
+    if (apiKey !== env.HOLDFAST_API_KEY)
+      startupLines.push(`HOLDFAST_API_KEY is not set; using ${apiKey} for this run`);
+    printMessage(startupLines.join("\n"));
     void server.findDatabaseProblem().then((problem) => {
       if (problem) printMessage(`warning: requests will fail until the database is available. ${problem}`);
     });

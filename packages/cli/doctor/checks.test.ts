@@ -5,12 +5,15 @@ import { keyLockingCheck, REQUIRED_COMMANDS, sha1Check } from "./checks/commands
 import { scriptLimitCheck } from "./checks/limits.ts";
 import { replicasCheck } from "./checks/nodes.ts";
 import { connectionCheck, evictionCheck } from "./checks/server.ts";
-import { type CommandReply, type Database, NoResponseError } from "./database.ts";
+import { type CommandReply, type DoctorDatabase, NoResponseError } from "./database.ts";
 import { type Check, type CheckContext, classifyRejection } from "./finding.ts";
 import { runChecks } from "./run-checks.ts";
 
 /** A mock database for servers that the tests can't start. */
-function server(host: string, answer: (command: readonly string[]) => CommandReply | undefined): Database {
+function server(
+  host: string,
+  answer: (command: readonly string[]) => CommandReply | undefined,
+): DoctorDatabase {
   const ask = async (command: readonly string[]) => answer(command) ?? { error: "ERR unknown command" };
   return {
     over: "REST",
@@ -24,7 +27,7 @@ function server(host: string, answer: (command: readonly string[]) => CommandRep
   };
 }
 
-function run(check: Check, database: Database, more: Partial<CheckContext> = {}) {
+function run(check: Check, database: DoctorDatabase, more: Partial<CheckContext> = {}) {
   const { signal } = new AbortController();
   return check.run({
     database,
@@ -108,7 +111,7 @@ describe("doctor checks against mock servers", () => {
       const random = fc.sample(fc.integer({ min: 0, max: 40 }), { seed, numRuns: 100 });
       const ran: number[] = [];
       const host = server("Upstash", () => undefined);
-      const ask: Database["ask"] = async ([name, , , count]) => {
+      const ask: DoctorDatabase["ask"] = async ([name, , , count]) => {
         if (name === "INFO") return { result: "" };
         // Simulates 200,000 iterations per millisecond.
         const ms = Number(count) / 200_000;

@@ -7,7 +7,7 @@ import { classifyHost, createRedactor } from "./redact.ts";
 /** The server's reply. Secrets and addresses are redacted from errors. */
 export type CommandReply = { readonly result: unknown } | { readonly error: string };
 
-export interface Database {
+export interface DoctorDatabase {
   readonly over: "REST" | "TCP";
   /** The kind of host. The hostname is omitted because reports get published. */
   readonly host: string;
@@ -38,7 +38,7 @@ export class ServerRefused extends Error {}
 
 /** Keep `source` constant so the server caches it only once. */
 export function evalScript(
-  { database }: { readonly database: Database },
+  { database }: { readonly database: DoctorDatabase },
   source: string,
   keys: readonly string[] = [],
   args: readonly string[] = [],
@@ -52,7 +52,7 @@ export function evalScript(
  * because some servers return only the section's heading.
  */
 export async function readInfo(
-  database: Database,
+  database: DoctorDatabase,
   section: string,
 ): Promise<ReadonlyMap<string, string> | undefined> {
   const reply = await database.ask(["INFO", section]);
@@ -81,7 +81,7 @@ function isServerError(message: string): boolean {
 }
 
 /** @throws Failure if the URL is invalid or ioredis isn't installed. */
-export async function tcpDatabase(url: string): Promise<Database> {
+export async function tcpDatabase(url: string): Promise<DoctorDatabase> {
   checkRedisUrl(url);
   const { Redis, ioredisStore } = await loadIoredis();
   const redact = createRedactor(url);
@@ -105,11 +105,14 @@ export async function tcpDatabase(url: string): Promise<Database> {
   };
   const mainConnection = newClient();
 
-  async function callWithTimeout(timeoutMs: number, call: () => Promise<unknown>): Promise<CommandReply> {
+  async function callWithTimeout(
+    timeoutMs: number,
+    sendCommand: () => Promise<unknown>,
+  ): Promise<CommandReply> {
     const outcome = await withTimeLimit<CommandReply>(systemClock, timeoutMs, {}, async () => {
       try {
         await mainConnection.connected;
-        return { result: await call() };
+        return { result: await sendCommand() };
       } catch (error) {
         if (error instanceof NoResponseError) throw error;
         const { message } = error as Error;
@@ -150,12 +153,12 @@ export async function tcpDatabase(url: string): Promise<Database> {
 }
 
 /** @throws HoldfastError `invalid-argument` for an invalid URL or token. */
-export function restDatabase(url: string, token: string): Database {
+export function restDatabase(url: string, token: string): DoctorDatabase {
   const newStore = async () => restStore({ url, token, retry: { retries: 1 } });
   // Called only to validate the URL and token.
   restStore({ url, token });
-  const base = new URL(url.trim());
-  const redact = createRedactor(base.href, token.trim());
+  const baseUrl = new URL(url.trim());
+  const redact = createRedactor(baseUrl.href, token.trim());
 
   async function send(
     path: string,
@@ -164,7 +167,7 @@ export function restDatabase(url: string, token: string): Database {
     accept = "application/json",
   ): Promise<unknown> {
     const headers = { authorization: `Bearer ${token.trim()}`, "content-type": "application/json", accept };
-    const endpoint = new URL(path, base.href.endsWith("/") ? base : `${base.href}/`).href;
+    const endpoint = new URL(path, baseUrl.href.endsWith("/") ? baseUrl : `${baseUrl.href}/`).href;
     const response = await exchange(
       systemClock,
       fetch,
@@ -177,20 +180,22 @@ export function restDatabase(url: string, token: string): Database {
     if ("retry" in response) throw new NoResponseError(response.text);
     return decodeResponse(response);
   }
-  const toReply = (row: unknown): CommandReply => {
-    const { error, result } = (row ?? {}) as { error?: unknown; result?: unknown };
+  const toReply = (responseItem: unknown): CommandReply => {
+    const { error, result } = (responseItem ?? {}) as { error?: unknown; result?: unknown };
     if (typeof error === "string") return { error: redact(error) };
     return result === undefined ? { error: "the response is not from a Redis REST endpoint" } : { result };
   };
 
   return {
     over: "REST",
-    host: classifyHost(base.href),
+    host: classifyHost(baseUrl.href),
     redact,
     ask: async (command, timeoutMs) => toReply(await send("", command, timeoutMs)),
     async sendPipeline(commands) {
-      const rows = await send("pipeline", commands);
-      return Array.isArray(rows) ? rows.map(toReply) : commands.map(() => toReply(rows));
+      const responseItems = await send("pipeline", commands);
+      return Array.isArray(responseItems)
+        ? responseItems.map(toReply)
+        : commands.map(() => toReply(responseItems));
     },
     probeSubscribe: async (channel) =>
       toReply(await send(`subscribe/${channel}`, [], 2000, "text/event-stream")),

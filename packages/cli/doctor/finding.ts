@@ -1,6 +1,6 @@
 import type { Store } from "@holdfast/sdk";
-import { findRefusalReason, isStoppedError } from "@holdfast/sdk/internal";
-import type { Database } from "./database.ts";
+import { findRefusalReason, isDatabaseStoppedError } from "@holdfast/sdk/internal";
+import type { DoctorDatabase } from "./database.ts";
 
 /**
  * The result of a check.
@@ -12,13 +12,13 @@ import type { Database } from "./database.ts";
  * - `unknown`: inconclusive. The message explains why.
  * - `not-tried`: the check only runs on request.
  */
-export type Status = "fine" | "problem" | "not-allowed" | "not-supported" | "unknown" | "not-tried";
+export type FindingStatus = "fine" | "problem" | "not-allowed" | "not-supported" | "unknown" | "not-tried";
 
 /** The impact on locks. `error`: they fail or are unsafe. `warning`: an optional feature is missing or slower. */
 export type Severity = "none" | "warning" | "error";
 
 export interface Finding {
-  readonly status: Status;
+  readonly status: FindingStatus;
   readonly severity: Severity;
   readonly found: string;
   /** The suggested fix. */
@@ -27,11 +27,16 @@ export interface Finding {
   readonly data?: Readonly<Record<string, string | number | boolean | readonly string[]>>;
 }
 
-export function success(found: string, data?: Finding["data"]): Finding {
+export function successFinding(found: string, data?: Finding["data"]): Finding {
   return { status: "fine", severity: "none", found, ...(data && { data }) };
 }
 
-export function problem(severity: Severity, found: string, cure: string, data?: Finding["data"]): Finding {
+export function problemFinding(
+  severity: Severity,
+  found: string,
+  cure: string,
+  data?: Finding["data"],
+): Finding {
   return { status: "problem", severity, found, cure, ...(data && { data }) };
 }
 
@@ -40,8 +45,8 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
  * Upstash may use the same one for an invalid token.
  */
 function isQuotaExhausted(error: string): boolean {
-  const line = error.replace(/^HTTP \d+: /, "");
-  return findRefusalReason(line) === "quota" || isStoppedError(line);
+  const errorText = error.replace(/^HTTP \d+: /, "");
+  return findRefusalReason(errorText) === "quota" || isDatabaseStoppedError(errorText);
 }
 
 /** Matches several wordings, because they vary between servers, including inside scripts. */
@@ -57,20 +62,20 @@ export function classifyRejection(error: string): "not-allowed" | "not-supported
 /**
  * Creates a finding that quotes a server error.
  *
- * @param effect - Describes the error's impact. It's appended to the advice unless the error is about the quota.
+ * @param impactText - Describes the error's impact. It's appended to the advice unless the error is about the quota.
  */
 export function rejectionFinding(
   namespace: string,
   severity: Severity,
   error: string,
   fixByStatus: Partial<Record<ReturnType<typeof classifyRejection>, string>> = {},
-  effect = "",
+  impactText = "",
 ): Finding {
   const status = classifyRejection(error);
   if (isQuotaExhausted(error))
     return { status, severity, found: error, cure: "Upgrade the database plan or raise its budget." };
   const advice = (status === "not-allowed" && suggestAclFix(error, namespace)) || fixByStatus[status];
-  const cure = [advice, effect].filter(Boolean).join(" ");
+  const cure = [advice, impactText].filter(Boolean).join(" ");
   return { status, severity, found: error, ...(cure && { cure }) };
 }
 
@@ -91,17 +96,17 @@ function suggestAclFix(error: string, namespace: string): string | undefined {
 
 /** A check's environment. Keys that a check writes are deleted afterward, and have a TTL in case deletion fails. */
 export interface CheckContext {
-  readonly database: Database;
+  readonly database: DoctorDatabase;
   /** The lock namespace. The Redis user may have no access to keys outside it. */
   readonly namespace: string;
   /** Aborts when the check times out or the user interrupts the command. */
   readonly signal: AbortSignal;
   /** Whether checks may block the database briefly. */
   readonly scriptLimit: boolean;
-  /** Returns an unused lock name. The same `part` returns the same name. */
-  name(part: string): string;
+  /** Returns an unused lock name. The same `suffix` returns the same name. */
+  name(suffix: string): string;
   /** Returns an unused key in the namespace. All of them share a hash tag. */
-  key(part: string): string;
+  key(suffix: string): string;
   newStore(): Promise<Store>;
   /** Registers background work that must finish before the keys are deleted. */
   keep(work: Promise<unknown>): void;

@@ -1,9 +1,9 @@
-const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?\b|\[[\da-f]*:[\da-f:]+\](?::\d+)?/gi;
+const IP_ADDRESS_PATTERN = /\b\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?\b|\[[\da-f]*:[\da-f:]+\](?::\d+)?/gi;
 /** Generated tokens, digests and passwords. */
-const TOKEN_LIKE = /\b[\w+=-]{32,}/g;
+const TOKEN_LIKE_PATTERN = /\b[\w+=-]{32,}/g;
 /** The location in a script, which Redis adds to errors. */
 const SCRIPT_LOCATION = / script:(?: \S+)? on @\w+:\d+\.?/g;
-const MAX_LENGTH = 200;
+const MAX_MESSAGE_LENGTH = 200;
 
 export function createRedactor(url: string, ...secrets: readonly string[]): (text: string) => string {
   const { hostname, username, password } = new URL(url);
@@ -12,21 +12,21 @@ export function createRedactor(url: string, ...secrets: readonly string[]): (tex
     .filter((secret) => secret !== "")
     .sort((a, b) => b.length - a.length);
   return (text) => {
-    let redacted = text;
+    let redactedText = text;
     // Redact short secrets only as whole words. If part of an ordinary word were replaced, a reader could guess the
     // missing letters, and so the secret.
     for (const secret of knownSecrets)
-      redacted =
+      redactedText =
         secret.length < 8
-          ? redacted.replaceAll(wholeWordPattern(secret), "…")
-          : redacted.replaceAll(secret, "…");
-    return redacted
+          ? redactedText.replaceAll(wholeWordPattern(secret), "…")
+          : redactedText.replaceAll(secret, "…");
+    return redactedText
       .replaceAll(SCRIPT_LOCATION, "")
-      .replaceAll(ADDRESS, "…")
-      .replaceAll(TOKEN_LIKE, "…")
+      .replaceAll(IP_ADDRESS_PATTERN, "…")
+      .replaceAll(TOKEN_LIKE_PATTERN, "…")
       .replaceAll(/\s+/g, " ")
       .trim()
-      .slice(0, MAX_LENGTH);
+      .slice(0, MAX_MESSAGE_LENGTH);
   };
 }
 
@@ -42,7 +42,7 @@ function safeDecode(text: string): string {
   }
 }
 
-const PROVIDERS: readonly (readonly [RegExp, string])[] = [
+const HOST_PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/\.upstash\.io$/, "Upstash"],
   [/\.amazonaws\.com$/, "Amazon Web Services"],
   [/\.(?:windows|azure)\.net$/, "Azure"],
@@ -57,5 +57,5 @@ const PROVIDERS: readonly (readonly [RegExp, string])[] = [
 /** Classifies the host without revealing its name. */
 export function classifyHost(url: string): string {
   const { hostname } = new URL(url);
-  return PROVIDERS.find(([pattern]) => pattern.test(hostname))?.[1] ?? "another host";
+  return HOST_PATTERNS.find(([pattern]) => pattern.test(hostname))?.[1] ?? "another host";
 }

@@ -1,11 +1,11 @@
 import { formatTable } from "../output/text.ts";
-import type { Database } from "./database.ts";
+import type { DoctorDatabase } from "./database.ts";
 import type { CheckResults } from "./run-checks.ts";
 
 /** The `--json` output. Like the text report, it's safe to post in an issue. */
 export type Report = ReturnType<typeof createReport>;
 
-export function createReport({ over, host }: Database, results: CheckResults, holdfast: string) {
+export function createReport({ over, host }: DoctorDatabase, results: CheckResults, holdfast: string) {
   const { findings, keysLeft, tookMs } = results;
   return {
     /** Whether locks work with this database. */
@@ -23,17 +23,17 @@ const COLUMN_WIDTHS = [14, 15, 48, 48];
 export function formatReport({ versions, database, tookMs, keysLeft, checks, ok }: Report): string {
   const rows = checks.map(({ check, status, found, cure = "" }, i) => {
     // When multiple checks fail for the same reason, show the advice only once.
-    const duplicate = checks
+    const sameFinding = checks
       .slice(0, i)
-      .find((earlier) => earlier.found === found && earlier.status === status);
+      .find((earlierCheck) => earlierCheck.found === found && earlierCheck.status === status);
     return [
       check,
       status.replace("-", " "),
-      ...(duplicate ? [`same as ${duplicate.check}`, ""] : [found, cure]),
+      ...(sameFinding ? [`same as ${sameFinding.check}`, ""] : [found, cure]),
     ];
   });
-  const errors = checks.filter(({ severity }) => severity === "error");
-  const failedChecks = errors.map(({ check }) => check).join(", ");
+  const errorFindings = checks.filter(({ severity }) => severity === "error");
+  const failedChecks = errorFindings.map(({ check }) => check).join(", ");
   const warningChecks = checks.filter(({ severity }) => severity === "warning").map(({ check }) => check);
   return [
     `holdfast ${versions.holdfast}, Node ${versions.node}; ${database.over} database on ${database.host}; took ${(tookMs / 1000).toFixed(1)} s`,
@@ -42,7 +42,7 @@ export function formatReport({ versions, database, tookMs, keysLeft, checks, ok 
     "",
     ok
       ? "Locks work with this database."
-      : errors.every(({ status }) => status === "unknown")
+      : errorFindings.every(({ status }) => status === "unknown")
         ? `Could not determine whether locks work with this database. Inconclusive checks: ${failedChecks}.`
         : `Locks do not work with this database, or are unsafe. Failed checks: ${failedChecks}.`,
     ...(ok && warningChecks.length > 0 ? [`Checks with warnings: ${warningChecks.join(", ")}.`] : []),

@@ -1,6 +1,6 @@
 import { HoldfastError } from "@holdfast/sdk";
 import { abortAfter } from "../background.ts";
-import { type Database, NoResponseError, ServerRefused } from "./database.ts";
+import { type DoctorDatabase, NoResponseError, ServerRefused } from "./database.ts";
 import { type Check, type CheckContext, classifyRejection, type Finding } from "./finding.ts";
 import { createTemporaryKeys } from "./temporary-keys.ts";
 
@@ -30,10 +30,10 @@ const UNRESPONSIVE_TIMEOUT_MS = 1500;
 
 /**
  * Runs the first check alone because it opens the connection. The others then run concurrently, except for checks
- * marked `alone`, which run last, one at a time. A failed check doesn't stop the others.
+ * marked `isolated`, which run last, one at a time. A failed check doesn't stop the others.
  */
 export async function runChecks(
-  database: Database,
+  database: DoctorDatabase,
   checks: readonly Check[],
   { namespace, scriptLimit, signal }: RunChecksOptions,
 ): Promise<CheckResults> {
@@ -64,15 +64,16 @@ export async function runChecks(
     findings.set(check, { check: check.id, ...finding });
   };
 
-  const [first, ...others] = checks;
+  const [firstCheck, ...otherChecks] = checks;
   let keysLeft: number;
   // Keep the process alive while the checks run, because the timers behind their timeouts don't.
   const keepAliveTimer = setInterval(() => {}, 1000);
   try {
-    if (first) await runCheck(first);
-    if (first && findings.get(first)?.status === "unknown") checkTimeoutMs = UNRESPONSIVE_TIMEOUT_MS;
-    const isConnected = first && findings.get(first)?.status === "fine";
-    const runnableChecks = others.filter(({ needsConnection }) => isConnected || !needsConnection);
+    if (firstCheck) await runCheck(firstCheck);
+    if (firstCheck && findings.get(firstCheck)?.status === "unknown")
+      checkTimeoutMs = UNRESPONSIVE_TIMEOUT_MS;
+    const isConnected = firstCheck && findings.get(firstCheck)?.status === "fine";
+    const runnableChecks = otherChecks.filter(({ needsConnection }) => isConnected || !needsConnection);
     await Promise.all(runnableChecks.filter(({ isolated }) => !isolated).map(runCheck));
     for (const check of runnableChecks.filter(({ isolated }) => isolated)) await runCheck(check);
   } finally {
@@ -88,7 +89,7 @@ export async function runChecks(
 }
 
 /** Stops a check from sending requests after it times out. */
-function withAbortSignal(signal: AbortSignal, database: Database): Database {
+function withAbortSignal(signal: AbortSignal, database: DoctorDatabase): DoctorDatabase {
   const { sendPipeline } = database;
   return {
     ...database,

@@ -1,53 +1,53 @@
 import { randomBytes } from "node:crypto";
 import type { Store } from "@holdfast/sdk";
 import { trackBackgroundWork, waitAtMost } from "../background.ts";
-import type { Database } from "./database.ts";
+import type { DoctorDatabase } from "./database.ts";
 import { isKeyAccessDenied } from "./finding.ts";
 
 /** Maximum time that background work can delay cleanup. */
 const BACKGROUND_TIMEOUT_MS = 1500;
 const DELETE_TIMEOUT_MS = 1000;
 
-function wroteNothing(error: string): boolean {
+function isAccessDenied(error: string): boolean {
   return /WRONGPASS|NOAUTH|HTTP 40[13]/.test(error) || (error.includes("NOPERM") && isKeyAccessDenied(error));
 }
 
 /** Deletes the keys and returns how many remain. */
-async function deleteKeys(database: Database, keys: readonly string[]): Promise<number> {
-  const send = async (...command: string[]) => {
+async function deleteKeys(database: DoctorDatabase, keys: readonly string[]): Promise<number> {
+  const sendForCount = async (...command: string[]) => {
     const reply = await database.ask(command, DELETE_TIMEOUT_MS);
     if ("result" in reply) return Number(reply.result);
     // Nothing was written if access to the keys is denied.
-    return wroteNothing(reply.error) ? 0 : undefined;
+    return isAccessDenied(reply.error) ? 0 : undefined;
   };
   try {
-    if ((await send("DEL", ...keys)) !== undefined) return 0;
+    if ((await sendForCount("DEL", ...keys)) !== undefined) return 0;
   } catch {
     return keys.length;
   }
   // If DEL isn't permitted, expire the keys instead.
-  await Promise.all(keys.map((key) => send("PEXPIRE", key, "1")));
-  return (await send("EXISTS", ...keys)) ?? keys.length;
+  await Promise.all(keys.map((key) => sendForCount("PEXPIRE", key, "1")));
+  return (await sendForCount("EXISTS", ...keys)) ?? keys.length;
 }
 
 /** Creates the lock names and keys for one `doctor` run, and tracks them for cleanup. */
-export function createTemporaryKeys(database: Database, namespace: string) {
-  const id = `doctor-${randomBytes(8).toString("hex")}`;
+export function createTemporaryKeys(database: DoctorDatabase, namespace: string) {
+  const doctorRunId = `doctor-${randomBytes(8).toString("hex")}`;
   /** Keys grouped by hash tag, because one command can only delete keys in the same slot. */
   const keysByTag = new Map<string, Set<string>>();
-  const { keep, settled } = trackBackgroundWork();
+  const { keep, waitForAll } = trackBackgroundWork();
 
   function recordKeys(keys: readonly string[]): void {
     for (const key of keys) {
-      const tag = /\{(.+?)\}/.exec(key)?.[1] ?? key;
-      keysByTag.set(tag, (keysByTag.get(tag) ?? new Set()).add(key));
+      const hashTag = /\{(.+?)\}/.exec(key)?.[1] ?? key;
+      keysByTag.set(hashTag, (keysByTag.get(hashTag) ?? new Set()).add(key));
     }
   }
 
   return {
-    name: (part: string) => `${id}-${part}`,
-    key(part: string) {
-      const key = `${namespace}:{${id}}:${part}`;
+    name: (suffix: string) => `${doctorRunId}-${suffix}`,
+    key(suffix: string) {
+      const key = `${namespace}:{${doctorRunId}}:${suffix}`;
       recordKeys([key]);
       return key;
     },
@@ -62,7 +62,7 @@ export function createTemporaryKeys(database: Database, namespace: string) {
     keep,
     /** Deletes the written keys and returns how many may remain. Remaining keys have a TTL. */
     async clear() {
-      await waitAtMost(BACKGROUND_TIMEOUT_MS, settled());
+      await waitAtMost(BACKGROUND_TIMEOUT_MS, waitForAll());
       const remainingCounts = [...keysByTag.values()].map((keys) => deleteKeys(database, [...keys]));
       return (await Promise.all(remainingCounts)).reduce((sum, count) => sum + count, 0);
     },

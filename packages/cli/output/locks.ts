@@ -15,11 +15,11 @@ export function lockToJson(lock: Inspection): object {
     holders: lock.holders.map((holder) => {
       const { fence, expiresAt } = holder;
       const renewedAt = holder.renewedAt;
-      const times = {
+      const formattedTimes = {
         renewedAt: renewedAt === undefined ? null : formatTimestamp(renewedAt),
         expiresAt: formatTimestamp(expiresAt),
       };
-      return { ...holderOrWaiterToJson(holder), fence, ...times };
+      return { ...holderOrWaiterToJson(holder), fence, ...formattedTimes };
     }),
     waiters: lock.waiters.map((waiter) => ({
       ...holderOrWaiterToJson(waiter),
@@ -37,10 +37,10 @@ export function formatLocks(locks: readonly Inspection[]): string {
   if (locks.length === 0) return "No locks.";
   const rows = locks.map((lock) => {
     const { name, kind = "-", holders } = lock;
-    const [first] = holders;
+    const [firstHolder] = holders;
     const latestExpiry = Math.max(...holders.map(({ expiresAt }) => expiresAt));
-    const holderColumns = first
-      ? [timeSince(first.since), timeUntil(latestExpiry), describeHolder(first.metadata)]
+    const holderColumns = firstHolder
+      ? [timeSince(firstHolder.since), timeUntil(latestExpiry), describeHolder(firstHolder.metadata)]
       : ["-", "-", "-"];
     return [name, kind, formatState(lock), formatWaiting(lock), ...holderColumns];
   });
@@ -49,17 +49,17 @@ export function formatLocks(locks: readonly Inspection[]): string {
 
 export function formatLock(lock: Inspection): string {
   const { name, kind = "-", lastFence, holders, waiters, waiting } = lock;
-  const parts = [
+  const sections = [
     formatTable(["NAME", "KIND", "STATE", "LAST FENCE"], [[name, kind, formatState(lock), lastFence || "-"]]),
   ];
   if (holders.length > 0)
-    parts.push(
+    sections.push(
       formatTable(
         ["HOLDER", "MODE", "WEIGHT", "FENCE", "HELD FOR", "FREE IN", "RENEWED", "METADATA"],
         holders.map((holder) => {
           const { hash, mode, weight, fence, since, expiresAt, metadata } = holder;
           const renewedAt = holder.renewedAt;
-          const renewed = renewedAt === undefined ? "never" : `${timeSince(renewedAt)} ago`;
+          const renewedText = renewedAt === undefined ? "never" : `${timeSince(renewedAt)} ago`;
           return [
             shortHash(hash),
             mode,
@@ -67,14 +67,14 @@ export function formatLock(lock: Inspection): string {
             fence,
             timeSince(since),
             timeUntil(expiresAt),
-            renewed,
+            renewedText,
             formatMetadata(metadata),
           ];
         }),
       ),
     );
   if (waiters.length > 0)
-    parts.push(
+    sections.push(
       formatTable(
         ["WAITER", "PLACE", "MODE", "WEIGHT", "WAITS FOR", "METADATA"],
         waiters.map(({ hash, position, mode, weight, since, metadata, gone }) => {
@@ -89,8 +89,8 @@ export function formatLock(lock: Inspection): string {
         }),
       ),
     );
-  if (waiting > waiters.length) parts.push(`and ${waiting - waiters.length} more waiters`);
-  return parts.join("\n\n");
+  if (waiting > waiters.length) sections.push(`and ${waiting - waiters.length} more waiters`);
+  return sections.join("\n\n");
 }
 
 /** Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're counted separately. */
@@ -120,10 +120,10 @@ function formatMetadata(metadata: unknown): string {
   return metadata === undefined || metadata === null ? "-" : JSON.stringify(metadata);
 }
 
-function timeSince(ms: number): string {
-  return formatDuration(Date.now() - ms);
+function timeSince(timestampMs: number): string {
+  return formatDuration(Date.now() - timestampMs);
 }
 
-function timeUntil(ms: number): string {
-  return formatDuration(ms - Date.now());
+function timeUntil(timestampMs: number): string {
+  return formatDuration(timestampMs - Date.now());
 }

@@ -12,8 +12,8 @@ export function onceKeyToJson({
   retryStatus,
   ...times
 }: ExplainedKey): object {
-  const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
-    ms === null ? null : formatTimestamp(ms),
+  const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map(
+    (timestampMs) => (timestampMs === null ? null : formatTimestamp(timestampMs)),
   );
   // `retryStatus` is set for a request that won't run again, even an interrupted one. Report it as `remembered`,
   // because users' scripts take that state to mean "won't run again".
@@ -31,27 +31,27 @@ export function onceKeyToJson({
 }
 
 /** One line per known field, because keys and errors are too long for columns. */
-export function formatOnceKey(report: ExplainedKey): string {
-  const lines = {
-    "ONCE KEY": report.key,
-    STATE: `${report.state}. ${report.meaning}`,
-    STARTED: formatWithRelativeTime(report.startedAt),
-    ENDED: formatWithRelativeTime(report.endedAt),
-    ATTEMPTS: report.attempts,
-    FENCE: report.fence,
-    "KEPT UNTIL": formatWithRelativeTime(report.keptUntil),
-    "LAST ERROR": report.error,
-    RESULT: report.result === undefined ? null : (report.readable?.text ?? "-"),
-    BODY: report.readable?.body ?? null,
+export function formatOnceKey(keyReport: ExplainedKey): string {
+  const valueByLabel = {
+    "ONCE KEY": keyReport.key,
+    STATE: `${keyReport.state}. ${keyReport.meaning}`,
+    STARTED: formatWithRelativeTime(keyReport.startedAt),
+    ENDED: formatWithRelativeTime(keyReport.endedAt),
+    ATTEMPTS: keyReport.attempts,
+    FENCE: keyReport.fence,
+    "KEPT UNTIL": formatWithRelativeTime(keyReport.keptUntil),
+    "LAST ERROR": keyReport.error,
+    RESULT: keyReport.result === undefined ? null : (keyReport.readable?.text ?? "-"),
+    BODY: keyReport.readable?.body ?? null,
   };
-  return Object.entries(lines)
+  return Object.entries(valueByLabel)
     .filter(([, value]) => value !== null)
     .map(([label, value]) => `${label.padEnd(12)}${escapeUnprintable(String(value))}`)
     .join("\n");
 }
 
-function formatWithRelativeTime(ms: number | null): string | null {
-  if (ms === null) return null;
-  const remainingMs = ms - Date.now();
-  return `${formatTimestamp(ms)} (${remainingMs > 0 ? `in ${formatDuration(remainingMs)}` : `${formatDuration(-remainingMs)} ago`})`;
+function formatWithRelativeTime(timestampMs: number | null): string | null {
+  if (timestampMs === null) return null;
+  const remainingMs = timestampMs - Date.now();
+  return `${formatTimestamp(timestampMs)} (${remainingMs > 0 ? `in ${formatDuration(remainingMs)}` : `${formatDuration(-remainingMs)} ago`})`;
 }

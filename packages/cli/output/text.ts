@@ -46,24 +46,24 @@ export function formatTable(
   rows: readonly (readonly (string | number)[])[],
   widths?: readonly number[],
 ): string {
-  const grid = [
+  const allRows = [
     headers.map(formatHeading),
     ...rows.map((row) => row.map((cell) => escapeUnprintable(String(cell)))),
   ];
   const columnWidths =
     widths ??
-    headers.map((_, i) => grid.reduce((max, row) => Math.max(max, widthOf(row[i] ?? "") + COLUMN_GAP), 0));
-  const pad = (text: string, i: number) =>
+    headers.map((_, i) => allRows.reduce((max, row) => Math.max(max, widthOf(row[i] ?? "") + COLUMN_GAP), 0));
+  const padCell = (text: string, i: number) =>
     text + " ".repeat(Math.max((columnWidths[i] ?? 0) - widthOf(text), 0));
-  return grid
+  return allRows
     .flatMap((row) => {
       const cells = row.map((cell, i) =>
         widths ? wrapAnsi(cell, (widths[i] ?? 0) - COLUMN_GAP).split("\n") : [cell],
       );
-      const height = Math.max(...cells.map(({ length }) => length));
-      return Array.from({ length: height }, (_, line) =>
+      const rowHeight = Math.max(...cells.map(({ length }) => length));
+      return Array.from({ length: rowHeight }, (_, lineIndex) =>
         cells
-          .map((lines, i) => pad(lines[line] ?? "", i))
+          .map((lines, i) => padCell(lines[lineIndex] ?? "", i))
           .join("")
           .trimEnd(),
       );

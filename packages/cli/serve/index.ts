@@ -15,7 +15,7 @@ export const SITE: URL =
     .map((path) => new URL(path, import.meta.url))
     .find((folder) => existsSync(new URL("index.html", folder))) ?? new URL("./site/", import.meta.url);
 
-export interface Database {
+export interface GatewayDatabase {
   readonly variables: Pick<ServiceVariables, "UPSTASH_REDIS_REST_URL" | "UPSTASH_REDIS_REST_TOKEN">;
   close(): Promise<void>;
 }
@@ -25,7 +25,7 @@ export interface Database {
  *
  * @throws EngineUnavailableError if the Redis server is unreachable.
  */
-export async function openDatabase(redisUrl?: string): Promise<Database> {
+export async function openDatabase(redisUrl?: string): Promise<GatewayDatabase> {
   // Other local processes can connect to the port, so the token must be secret.
   const token = randomBytes(32).toString("base64url");
   const gateway = await startGateway({ port: 0, tokens: token, ...(redisUrl && { redisUrl }) });

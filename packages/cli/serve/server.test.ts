@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createLocks, restStore } from "@holdfast/sdk";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { type Database, openDatabase } from "./index.ts";
+import { type GatewayDatabase, openDatabase } from "./index.ts";
 import { type RunningServer, type ServerOptions, startServer } from "./server.ts";
 
 // Graceful shutdown: in-flight requests and their database state.
@@ -11,7 +11,7 @@ import { type RunningServer, type ServerOptions, startServer } from "./server.ts
 const KEY = "operator-key-for-tests";
 const PATIENCE = { timeout: 15_000, interval: 10 };
 
-let database: Database;
+let database: GatewayDatabase;
 beforeAll(async () => {
   database = await openDatabase();
 });

@@ -15,7 +15,7 @@ import { trackBackgroundWork, waitAtMost } from "../background.ts";
  */
 const KEEP_ALIVE_MS = 65_000;
 /** Keeps the whole shutdown under the 10 s that `docker stop` allows. */
-const GRACE_MS = 7000;
+const SHUTDOWN_GRACE_MS = 7000;
 /** Alerts are also checked at this interval, in case no requests arrive. */
 const ALERT_CHECK_INTERVAL_MS = 60_000;
 /**
@@ -54,26 +54,26 @@ export interface RunningServer {
  * @throws the system's error (`code` "EADDRINUSE") if the port is in use.
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const { host, port, variables, site, graceMs = GRACE_MS } = options;
+  const { host, port, variables, site, graceMs = SHUTDOWN_GRACE_MS } = options;
   const shutdownController = new AbortController();
   // Every waiting request adds a listener to this signal. Remove the limit so that Node 20 doesn't warn about a leak.
   setMaxListeners(0, shutdownController.signal);
   const app = createApp(variables, site, shutdownController.signal);
   /** Open event streams, tracked so that shutdown can close them. Their clients then reconnect. */
-  const streams = new Set<ServerResponse>();
-  const { keep, settled } = trackBackgroundWork();
-  const context = {
+  const openEventStreams = new Set<ServerResponse>();
+  const { keep, waitForAll } = trackBackgroundWork();
+  const executionContext = {
     waitUntil: keep,
     passThroughOnException() {},
     props: {},
   };
   const server = createAdaptorServer({
     async fetch(request, bindings) {
-      const response = await app.fetch(request, bindings, context);
+      const response = await app.fetch(request, bindings, executionContext);
       if (response.headers.get("content-type")?.startsWith("text/event-stream")) {
         const { outgoing } = bindings as HttpBindings;
-        streams.add(outgoing);
-        outgoing.once("close", () => streams.delete(outgoing));
+        openEventStreams.add(outgoing);
+        outgoing.once("close", () => openEventStreams.delete(outgoing));
       }
       return response;
     },
@@ -83,29 +83,29 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   server.listen(port, host);
   await once(server, "listening");
   const alertTimer = setInterval(() => {
-    if (variables.HOLDFAST_ALERTS) void app.request("/healthz", undefined, {}, context);
+    if (variables.HOLDFAST_ALERTS) void app.request("/healthz", undefined, {}, executionContext);
   }, ALERT_CHECK_INTERVAL_MS);
 
   const stop = async () => {
     clearInterval(alertTimer);
-    const closed = once(server, "close");
+    const serverClosed = once(server, "close");
     server.close();
     shutdownController.abort();
-    for (const stream of streams) stream.end();
+    for (const stream of openEventStreams) stream.end();
     // A keep-alive connection stays open after its last response, so keep closing idle ones as requests finish.
     const idleSweepTimer = setInterval(() => server.closeIdleConnections(), 20);
-    await waitAtMost(graceMs, closed);
+    await waitAtMost(graceMs, serverClosed);
     clearInterval(idleSweepTimer);
     // The service cancels remaining requests when their connections close.
     server.closeAllConnections();
-    await closed;
-    await waitAtMost(BACKGROUND_TIMEOUT_MS, settled());
+    await serverClosed;
+    await waitAtMost(BACKGROUND_TIMEOUT_MS, waitForAll());
   };
   let stopPromise: Promise<void> | undefined;
   return {
     url: formatUrl(server.address() as AddressInfo),
     async findDatabaseProblem() {
-      const response = await app.request("/healthz", undefined, {}, context);
+      const response = await app.request("/healthz", undefined, {}, executionContext);
       return response.ok ? undefined : ((await response.json()) as { detail: string }).detail;
     },
     stop: () => {

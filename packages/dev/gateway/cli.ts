@@ -60,7 +60,7 @@ const tokens: GatewayToken[] = [{ name: "standard", token, access: "full" }];
 if (readOnlyToken !== undefined)
   tokens.push({ name: "read-only", token: readOnlyToken, access: "read-only" });
 // `--redis-server` takes precedence over a URL from the environment.
-const usesUrl =
+const usesRedisUrl =
   redis !== undefined && !(options.redisServer && command.getOptionValueSource("redis") === "env");
 
 const describeError = ({ code, message }: NodeJS.ErrnoException): string => {
@@ -69,7 +69,7 @@ const describeError = ({ code, message }: NodeJS.ErrnoException): string => {
   return code === "EACCES" ? `port ${options.port} requires elevated privileges; ${portHint}` : message;
 };
 
-const gateway = await startGateway({ ...options, tokens, ...(usesUrl && { redisUrl: redis }) }).catch(
+const gateway = await startGateway({ ...options, tokens, ...(usesRedisUrl && { redisUrl: redis }) }).catch(
   (error) => {
     process.stderr.write(`holdfast-gateway: ${describeError(error)}\n`);
     process.exit(1);

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startGateway } from "./index.ts";
-import { openStream, startTestGateway, type TestGateway, TOKEN } from "./test-client.ts";
+import { openStream, startTestGateway, TEST_TOKEN, type TestGateway } from "./test-client.ts";
 
 // Engine-independent tests. `conformance/` tests the protocol and faults on each engine.
 
@@ -10,7 +10,7 @@ let gateway: TestGateway;
 beforeAll(async () => {
   gateway = await startTestGateway({
     tokens: [
-      { name: "api", token: TOKEN, access: "full" },
+      { name: "api", token: TEST_TOKEN, access: "full" },
       { name: "browser", token: "reader-token", access: "read-only" },
     ],
     faults: true,
@@ -33,10 +33,10 @@ describe("startGateway", () => {
 
 describe("gateway request validation", () => {
   test("responds with 400 to an empty command or an unsupported response format", async () => {
-    expect((await gateway.wire.ask("/")).json).toEqual({ error: "ERR empty command" });
+    expect((await gateway.client.ask("/")).json).toEqual({ error: "ERR empty command" });
     const resp2 = { "upstash-encoding": "base64", "upstash-response-format": "resp2" };
     for (const headers of [{ "upstash-response-format": "resp3" }, resp2])
-      expect(await gateway.wire.ask("/", { body: ["PING"], headers })).toMatchObject(refused);
+      expect(await gateway.client.ask("/", { body: ["PING"], headers })).toMatchObject(refused);
   });
 
   test("responds with 400 to a subscription that has no channel or doesn't accept text/event-stream", async () => {
@@ -45,32 +45,32 @@ describe("gateway request validation", () => {
       ["/subscribe", "text/event-stream"],
       ["/subscribe/c", "application/json"],
     ] as const)
-      expect(await gateway.wire.ask(path, { body: [], headers: { accept } })).toMatchObject(refused);
+      expect(await gateway.client.ask(path, { body: [], headers: { accept } })).toMatchObject(refused);
   });
 
   test("responds with 400 to MONITOR with a read-only token", async () => {
-    expect(await gateway.wire.as("reader-token").ask("/monitor", { body: "" })).toMatchObject(refused);
+    expect(await gateway.client.as("reader-token").ask("/monitor", { body: "" })).toMatchObject(refused);
   });
 
   test("responds with 400 to a body over 10 MB, with or without Content-Length", async () => {
     const around = JSON.stringify(["STRLEN", ""]).length;
     const body = (bytes: number) => JSON.stringify(["STRLEN", "x".repeat(bytes - around)]);
-    expect(await gateway.wire.ask("/", { body: body(10_485_760) })).toMatchObject({
+    expect(await gateway.client.ask("/", { body: body(10_485_760) })).toMatchObject({
       status: 200,
       json: { result: 0 },
     });
     const text = "ERR max request size exceeded. Limit: 10485760 bytes, Actual: 10485761 bytes";
     const large = body(10_485_761);
     for (const body of [large, new Blob([large]).stream()])
-      expect(await gateway.wire.ask("/", { body })).toMatchObject({ status: 400, json: { error: text } });
+      expect(await gateway.client.ask("/", { body })).toMatchObject({ status: 400, json: { error: text } });
   });
 
   test("responds with 400 to an invalid fault sent to /admin/faults", async () => {
     const delays = ["soon", -1, 1e10].map((delayMs) => ({ action: "delay-reply", delayMs }));
     const statuses = [{ times: -1 }, { status: 42 }].map((fault) => ({ action: "status", ...fault }));
     for (const fault of [{ action: "explode" }, "{", "null", ...statuses, ...delays])
-      expect((await gateway.wire.as("admin-token").ask("/admin/faults", { body: fault })).status).toBe(400);
-    expect((await gateway.wire.run("PING")).status).toBe(200);
+      expect((await gateway.client.as("admin-token").ask("/admin/faults", { body: fault })).status).toBe(400);
+    expect((await gateway.client.run("PING")).status).toBe(200);
   });
 });
 
@@ -78,7 +78,7 @@ describe("gateway CORS support", () => {
   const origin = "https://app.example";
 
   test("a preflight response allows any origin and the requested headers", async () => {
-    const { status, headers } = await gateway.wire.ask("/", {
+    const { status, headers } = await gateway.client.ask("/", {
       method: "OPTIONS",
       headers: {
         origin,
@@ -93,8 +93,8 @@ describe("gateway CORS support", () => {
   });
 
   test("success and error responses allow any origin and expose the sync token header", async () => {
-    for (const token of [TOKEN, "wrong"]) {
-      const { headers } = await gateway.wire.as(token).ask("/", { body: ["PING"], headers: { origin } });
+    for (const token of [TEST_TOKEN, "wrong"]) {
+      const { headers } = await gateway.client.as(token).ask("/", { body: ["PING"], headers: { origin } });
       expect(headers.get("access-control-allow-origin")).toBe("*");
       expect(headers.get("access-control-expose-headers")).toContain("upstash-sync-token");
     }
@@ -102,13 +102,13 @@ describe("gateway CORS support", () => {
 });
 
 test("restarting the Redis server ends open event streams, and clients can subscribe again", async () => {
-  const { wire } = gateway;
-  const stream = await openStream(wire, "/subscribe/gone");
+  const { client } = gateway;
+  const stream = await openStream(client, "/subscribe/gone");
   await stream.lines(1);
   await gateway.engine.restart();
   await expect.poll(() => stream.state).not.toBe("open");
   // EventSource sends GET.
-  const again = await openStream(wire, "/subscribe/gone", { method: "GET", body: undefined });
+  const again = await openStream(client, "/subscribe/gone", { method: "GET", body: undefined });
   expect(await again.lines(1)).toEqual(["subscribe,gone,1"]);
   again.leave();
 });
@@ -117,7 +117,7 @@ test("faults can't be injected in code or over HTTP unless the faults option is 
   const other = await startTestGateway({ adminToken: "admin-token" });
   expect(() => other.faults.inject({ action: "status" })).toThrow(/faults/);
   expect(() => other.faults.latency({ requestMs: 1, replyMs: 1 })).toThrow(/faults/);
-  const answer = await other.wire.as("admin-token").ask("/admin/faults", { body: { action: "status" } });
+  const answer = await other.client.as("admin-token").ask("/admin/faults", { body: { action: "status" } });
   expect(answer.status).toBe(404);
   await other.close();
 });
@@ -125,10 +125,10 @@ test("faults can't be injected in code or over HTTP unless the faults option is 
 test("closing the gateway aborts hanging and delayed requests", async () => {
   const other = await startTestGateway({ faults: true });
   for (const path of ["/admin/meter", "/admin/faults", "/admin"])
-    expect((await other.wire.ask(path)).status, "without an admin token").toBe(404);
+    expect((await other.client.ask(path)).status, "without an admin token").toBe(404);
   other.faults.inject({ action: "hang", when: ({ path }) => path === "/a" });
   other.faults.inject({ action: "delay-reply", delayMs: 60_000, when: ({ path }) => path === "/ping" });
-  const stuck = ["/a", "/ping"].map((path) => other.wire.ask(path).catch(() => "cut"));
+  const stuck = ["/a", "/ping"].map((path) => other.client.ask(path).catch(() => "cut"));
   await expect.poll(() => other.faults.injected).toBe(2);
   await other.close();
   expect(await Promise.all(stuck)).toEqual(["cut", "cut"]);

@@ -3,7 +3,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Engine } from "./engine/engine.ts";
 import { Executor, readServerInfo } from "./execution/executor.ts";
-import { type FaultControl, Faults } from "./execution/faults.ts";
+import { type FaultControl, FaultRegistry } from "./execution/faults.ts";
 import { Meter, type MeterReading } from "./execution/meter.ts";
 import { createApp } from "./http/app.ts";
 import { createTokenChecker } from "./http/context.ts";
@@ -51,7 +51,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
   const { adminToken } = settings;
   const closeController = new AbortController();
   const engine = new Engine(settings);
-  const faults = new Faults(settings.faults, settings.latencyMs);
+  const faults = new FaultRegistry(settings.faults, settings.latencyMs);
   const meter = new Meter(engine);
   let server: Server | undefined;
   let database = "";
@@ -60,10 +60,10 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
     closeController.abort();
     await engine.close();
     if (!server?.listening) return;
-    const closed = once(server, "close");
+    const serverClosed = once(server, "close");
     server.close();
     server.closeAllConnections();
-    await closed;
+    await serverClosed;
   };
 
   try {
@@ -79,7 +79,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
       checkAdminToken:
         adminToken === undefined ? undefined : createTokenChecker([{ token: adminToken, access: "full" }]),
       maxRequestBytes: settings.maxRequestBytes,
-      closing: closeController.signal,
+      closeSignal: closeController.signal,
     });
     server = createServer(app);
     server.listen(settings.port, settings.host);

@@ -51,7 +51,7 @@ export interface GatewayOptions {
 
 type OptionWithoutDefault = "redisUrl" | "redisServer" | "adminToken";
 
-interface Settings
+interface GatewaySettings
   extends Required<Omit<GatewayOptions, OptionWithoutDefault>>,
     Pick<GatewayOptions, OptionWithoutDefault> {
   tokens: readonly GatewayToken[];
@@ -60,14 +60,14 @@ interface Settings
 export const DEFAULT_PORT = 8079;
 export const DEFAULT_TOKEN = "local-token";
 
-const check = (condition: boolean, message: string): void => {
+const assertOption = (condition: boolean, message: string): void => {
   if (!condition) throw new TypeError(message);
 };
 
 /** @throws TypeError naming the invalid option. */
-export const parseOptions = (options: GatewayOptions): Settings => {
+export const parseOptions = (options: GatewayOptions): GatewaySettings => {
   const { tokens: tokensOption = DEFAULT_TOKEN } = options;
-  const settings: Settings = {
+  const settings: GatewaySettings = {
     ...options,
     port: options.port ?? DEFAULT_PORT,
     host: options.host ?? "127.0.0.1",
@@ -83,23 +83,29 @@ export const parseOptions = (options: GatewayOptions): Settings => {
     engineTimeoutMs: options.engineTimeoutMs ?? 10_000,
   };
   const { port, tokens, redisUrl, adminToken, latencyMs } = settings;
-  check(Number.isInteger(port) && port >= 0 && port <= 65_535, "port: must be an integer from 0 to 65535");
-  check(tokens.length > 0, "tokens: at least one token is required");
+  assertOption(
+    Number.isInteger(port) && port >= 0 && port <= 65_535,
+    "port: must be an integer from 0 to 65535",
+  );
+  assertOption(tokens.length > 0, "tokens: at least one token is required");
   const uniqueTokens = new Set(tokens.map(({ token }) => token));
-  check(uniqueTokens.size === tokens.length, "tokens: the same token is listed twice");
+  assertOption(uniqueTokens.size === tokens.length, "tokens: the same token is listed twice");
   for (const { token, access } of tokens) {
-    check(typeof token === "string" && token !== "", "tokens: a token must not be empty");
-    check(access === "full" || access === "read-only", 'tokens: access must be "full" or "read-only"');
-    check(token !== adminToken, "adminToken: must differ from the client tokens");
+    assertOption(typeof token === "string" && token !== "", "tokens: a token must not be empty");
+    assertOption(access === "full" || access === "read-only", 'tokens: access must be "full" or "read-only"');
+    assertOption(token !== adminToken, "adminToken: must differ from the client tokens");
   }
-  check(adminToken !== "", "adminToken: must not be empty");
+  assertOption(adminToken !== "", "adminToken: must not be empty");
   if (redisUrl !== undefined) {
-    check(/^rediss?:\/\//.test(redisUrl), "redisUrl: must start with redis:// or rediss://");
-    check(settings.redisServer === undefined, "redisServer: cannot be used with redisUrl");
+    assertOption(/^rediss?:\/\//.test(redisUrl), "redisUrl: must start with redis:// or rediss://");
+    assertOption(settings.redisServer === undefined, "redisServer: cannot be used with redisUrl");
   }
-  check(latencyMs >= 0 && Number.isFinite(latencyMs), "latencyMs: must be a finite number, at least 0");
-  check(latencyMs === 0 || settings.faults, "latencyMs: requires faults: true");
-  check(settings.maxRequestBytes > 0, "maxRequestBytes: must be greater than 0");
-  check(settings.engineTimeoutMs > 0, "engineTimeoutMs: must be greater than 0");
+  assertOption(
+    latencyMs >= 0 && Number.isFinite(latencyMs),
+    "latencyMs: must be a finite number, at least 0",
+  );
+  assertOption(latencyMs === 0 || settings.faults, "latencyMs: requires faults: true");
+  assertOption(settings.maxRequestBytes > 0, "maxRequestBytes: must be greater than 0");
+  assertOption(settings.engineTimeoutMs > 0, "engineTimeoutMs: must be greater than 0");
   return settings;
 };

@@ -55,36 +55,37 @@ export const toPlainValue = (reply: Reply): unknown => {
 
 const CRLF = "\r\n";
 
-const appendResp2 = (reply: Reply, out: (string | Buffer)[]): void => {
-  if (reply === null) out.push("$-1\r\n");
-  else if (reply instanceof Error) out.push(`-${reply.message}${CRLF}`);
+const appendResp2 = (reply: Reply, chunks: (string | Buffer)[]): void => {
+  if (reply === null) chunks.push("$-1\r\n");
+  else if (reply instanceof Error) chunks.push(`-${reply.message}${CRLF}`);
   else if (Array.isArray(reply)) {
-    out.push(`*${reply.length}${CRLF}`);
-    for (const item of reply) appendResp2(item, out);
-  } else if (reply instanceof Buffer) out.push(`$${reply.length}${CRLF}`, reply, CRLF);
-  else out.push(`${typeof reply === "bigint" ? ":" : "+"}${reply}${CRLF}`);
+    chunks.push(`*${reply.length}${CRLF}`);
+    for (const item of reply) appendResp2(item, chunks);
+  } else if (reply instanceof Buffer) chunks.push(`$${reply.length}${CRLF}`, reply, CRLF);
+  else chunks.push(`${typeof reply === "bigint" ? ":" : "+"}${reply}${CRLF}`);
 };
 
 /** Every nil becomes a null bulk string. */
 const encodeResp2 = (replies: readonly Reply[]): Buffer => {
-  const out: (string | Buffer)[] = [];
-  for (const reply of replies) appendResp2(reply, out);
-  return Buffer.concat(out.map((part) => (typeof part === "string" ? Buffer.from(part) : part)));
+  const chunks: (string | Buffer)[] = [];
+  for (const reply of replies) appendResp2(reply, chunks);
+  return Buffer.concat(chunks.map((chunk) => (typeof chunk === "string" ? Buffer.from(chunk) : chunk)));
 };
 
 /** Builds the response from the replies, or from the error that aborted a transaction. */
 export const buildResponse = (
   kind: RequestKind,
-  outcome: readonly Reply[] | Error,
+  repliesOrError: readonly Reply[] | Error,
   { resp2, encoding }: ReplyFormat,
 ): GatewayResponse => {
-  if (outcome instanceof Error)
-    return { status: 400, body: errorBody(outcome.message), headers: JSON_HEADERS };
-  const [first = null] = outcome;
-  const status = kind === "single" && first instanceof Error ? 400 : 200;
+  if (repliesOrError instanceof Error)
+    return { status: 400, body: errorBody(repliesOrError.message), headers: JSON_HEADERS };
+  const [firstReply = null] = repliesOrError;
+  const status = kind === "single" && firstReply instanceof Error ? 400 : 200;
   // Transaction responses are always JSON, as on Upstash.
-  if (resp2 && kind !== "transaction") return { status, body: encodeResp2(outcome), headers: RESP2_HEADERS };
-  const replies = outcome.map((reply) => jsonReply(reply, encoding));
+  if (resp2 && kind !== "transaction")
+    return { status, body: encodeResp2(repliesOrError), headers: RESP2_HEADERS };
+  const replies = repliesOrError.map((reply) => jsonReply(reply, encoding));
   return {
     status,
     body: kind === "single" ? (replies[0] ?? "") : `[${replies.join(",")}]`,

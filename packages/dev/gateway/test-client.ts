@@ -88,7 +88,7 @@ export class SseStream {
   constructor(response: Response, abortController: AbortController) {
     this.response = response;
     this.#abortController = abortController;
-    void this.#pump();
+    void this.#readBody();
   }
 
   /** The `data:` lines, without the prefix. */
@@ -107,7 +107,7 @@ export class SseStream {
     this.#abortController.abort();
   }
 
-  async #pump(): Promise<void> {
+  async #readBody(): Promise<void> {
     const decoder = new TextDecoder();
     try {
       for await (const bytes of this.response.body ?? [])
@@ -131,16 +131,16 @@ export async function openStream(
   return new SseStream(await client.fetch(path, request), abortController);
 }
 
-export const TOKEN = "conformance-token";
+export const TEST_TOKEN = "conformance-token";
 
-export type TestGateway = Gateway & { readonly wire: RestClient };
+export type TestGateway = Gateway & { readonly client: RestClient };
 
 export async function startTestGateway(options: GatewayOptions = {}): Promise<TestGateway> {
-  const gateway = await startGateway({ port: 0, tokens: TOKEN, ...options });
-  return { ...gateway, wire: new RestClient(gateway.url, TOKEN) };
+  const gateway = await startGateway({ port: 0, tokens: TEST_TOKEN, ...options });
+  return { ...gateway, client: new RestClient(gateway.url, TEST_TOKEN) };
 }
 
-export function isAlive(pid: number): boolean {
+export function isProcessAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch {

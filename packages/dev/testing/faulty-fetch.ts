@@ -1,5 +1,5 @@
 import type { Clock } from "@holdfast/sdk";
-import { applyFault, type FaultAction, type FetchFault, type Send } from "./fetch-faults.ts";
+import { applyFault, type FaultAction, type FetchFault, type SendRequest } from "./fetch-faults.ts";
 import { readRequest } from "./fetch-request.ts";
 
 /** A request that was passed to {@link FaultyFetch.fetch}. */
@@ -63,17 +63,18 @@ export function faultyFetch(
   let activeFaults: { fault: FetchFault; left: number }[] = [];
 
   function consumeFaults(commands: RecordedRequest["commands"], index: number): FetchFault[] {
-    const matches = activeFaults.filter(({ fault }) => fault.when?.(commands, index) ?? true);
-    for (const match of matches) match.left--;
+    const matchedFaults = activeFaults.filter(({ fault }) => fault.when?.(commands, index) ?? true);
+    for (const match of matchedFaults) match.left--;
     activeFaults = activeFaults.filter(({ left }) => left > 0);
-    return matches.map(({ fault }) => fault);
+    return matchedFaults.map(({ fault }) => fault);
   }
 
   async function fetchWithFaults(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
     const startedAt = clock.now();
-    const parsed = readRequest(input, init);
+    const bufferedRequest = readRequest(input, init);
     // Await only if necessary, so the request is recorded synchronously.
-    const { url, method, body, commands, resend, signal } = parsed instanceof Promise ? await parsed : parsed;
+    const { url, method, body, commands, resend, signal } =
+      bufferedRequest instanceof Promise ? await bufferedRequest : bufferedRequest;
     const faults = consumeFaults(commands, requests.length);
     requests.push({ url, method, body, commands, startedAt, faults: faults.map(({ action }) => action) });
     if (faults.length === 0) return fetch(url, { ...resend, signal });
@@ -81,8 +82,8 @@ export function faultyFetch(
     const activeSignal = faults.some((fault) => fault.ignoreAbort) ? null : signal;
     activeSignal?.throwIfAborted();
     // Omit the signal, because callers can't abort a request that's already on the network.
-    const send: Send = () => fetch(url, resend);
-    const response = faults.reduceRight<Send>((next, fault) => applyFault(fault, next, clock), send)();
+    const send: SendRequest = () => fetch(url, resend);
+    const response = faults.reduceRight<SendRequest>((next, fault) => applyFault(fault, next, clock), send)();
     return activeSignal ? raceWithAbort(response, activeSignal) : response;
   }
 

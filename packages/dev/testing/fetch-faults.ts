@@ -63,9 +63,13 @@ export type FetchFault = FaultTarget &
 /** What a fault does to a request. */
 export type FaultAction = FetchFault["action"];
 
-export type Send = () => Promise<Response>;
+export type SendRequest = () => Promise<Response>;
 
-export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "setTimeout">): Send {
+export function applyFault(
+  fault: FetchFault,
+  next: SendRequest,
+  clock: Pick<Clock, "setTimeout">,
+): SendRequest {
   const error = fault.action === "status" ? `HTTP ${fault.status ?? 503} from an injected fault` : "";
   return () => {
     const responses: Response[] = [];
@@ -76,8 +80,8 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
       responses.push(fault.action === "delay-request" ? response : await bufferResponse(response));
     };
     return runWithFaults([{ error, ...fault }], fetchFaultTransport(clock), execute, () => {
-      const useFirst = fault.action !== "duplicate" || fault.answer === "first";
-      const response = responses[useFirst ? 0 : 1] as Response;
+      const useFirstResponse = fault.action !== "duplicate" || fault.answer === "first";
+      const response = responses[useFirstResponse ? 0 : 1] as Response;
       return fault.action === "garbage" ? corruptResponse(response, fault.body) : response;
     });
   };
@@ -135,8 +139,8 @@ const HTML_ERROR_PAGE =
 
 async function corruptResponse(response: Response, garbage: Garbage): Promise<Response> {
   const body = corruptBody(await response.text(), garbage);
-  const type = garbage === "html" ? "text/html" : "application/json";
-  return new Response(body, { headers: { "content-type": type } });
+  const contentType = garbage === "html" ? "text/html" : "application/json";
+  return new Response(body, { headers: { "content-type": contentType } });
 }
 
 function corruptBody(body: string, garbage: Garbage): string {
@@ -151,20 +155,20 @@ function corruptBody(body: string, garbage: Garbage): string {
     case "error":
       return JSON.stringify({ error: "ERR internal error" });
     case "huge-numbers":
-      return mapValues(body, (value) => (typeof value === "number" ? 1e300 : value));
+      return mapJsonValues(body, (value) => (typeof value === "number" ? 1e300 : value));
     case "wrong-types":
-      return mapValues(body, wrongType);
+      return mapJsonValues(body, toWrongType);
   }
 }
 
-function wrongType(value: unknown): unknown {
+function toWrongType(value: unknown): unknown {
   if (typeof value === "number") return "many";
   if (typeof value === "string") return 0;
   return value === null ? {} : value;
 }
 
 /** Invalid JSON is returned unchanged. */
-function mapValues(json: string, replace: (value: unknown) => unknown): string {
+function mapJsonValues(json: string, replace: (value: unknown) => unknown): string {
   try {
     return JSON.stringify(JSON.parse(json, (_key, value: unknown) => replace(value)));
   } catch {

@@ -20,10 +20,10 @@ export function readRequest(
 }
 
 async function readRequestAsync(input: RequestInfo | URL, init: RequestInit): Promise<BufferedRequest> {
-  const original = input instanceof Request ? input : undefined;
-  const { signal = original?.signal ?? null, ...rest } = init;
+  const originalRequest = input instanceof Request ? input : undefined;
+  const { signal = originalRequest?.signal ?? null, ...rest } = init;
   // `Request` merges both arguments. Omit the signal, because an aborted request's body can't be read.
-  const request = new Request(original?.clone() ?? input, { ...rest, signal: null });
+  const request = new Request(originalRequest?.clone() ?? input, { ...rest, signal: null });
   const { method, headers, redirect } = request;
   return toBufferedRequest(request.url, { ...rest, headers, redirect }, method, await request.text(), signal);
 }
@@ -50,15 +50,17 @@ const STREAM_PATHS: ReadonlySet<string | undefined> = new Set(["subscribe", "psu
  * `/multi-exec`, or one command in the path with the body as its last argument.
  */
 export function parseCommands(url: string, method: string, body: string): string[][] {
-  const path = splitPath(url);
-  if (path.length === 0) return readRows([parseJson(body)]);
-  if (path.length === 1 && BATCH_PATHS.has(path[0])) return readRows(parseJson(body));
-  const hasArgument = method !== "GET" && body !== "" && !STREAM_PATHS.has(path[0]);
-  return [hasArgument ? [...path, body] : path];
+  const pathSegments = splitPath(url);
+  if (pathSegments.length === 0) return toCommands([parseJson(body)]);
+  if (pathSegments.length === 1 && BATCH_PATHS.has(pathSegments[0])) return toCommands(parseJson(body));
+  const hasBodyArgument = method !== "GET" && body !== "" && !STREAM_PATHS.has(pathSegments[0]);
+  return [hasBodyArgument ? [...pathSegments, body] : pathSegments];
 }
 
-function readRows(rows: unknown): string[][] {
-  return Array.isArray(rows) ? rows.filter(Array.isArray).map((row) => row.map(String)) : [];
+function toCommands(parsedBody: unknown): string[][] {
+  return Array.isArray(parsedBody)
+    ? parsedBody.filter(Array.isArray).map((command) => command.map(String))
+    : [];
 }
 
 function splitPath(url: string): string[] {

@@ -42,15 +42,15 @@ const MAX_TIMERS_PER_INSTANT = 10_000;
  */
 export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number): ManualClock {
   const timeline = createTimeline();
-  let wallOffset = startWallMs;
-  let advancing = false;
+  let wallOffsetMs = startWallMs;
+  let isAdvancing = false;
 
-  async function fireUntil(endMs: number): Promise<void> {
-    let [lastFiredAt, firedAtSameTime] = [timeline.nowMs, 0];
+  async function fireTimersUntil(endMs: number): Promise<void> {
+    let [lastFiredAt, sameInstantCount] = [timeline.nowMs, 0];
     await nextTask();
     while (timeline.next(endMs)) {
-      firedAtSameTime = timeline.nowMs > lastFiredAt ? 0 : firedAtSameTime + 1;
-      if (firedAtSameTime > MAX_TIMERS_PER_INSTANT)
+      sameInstantCount = timeline.nowMs > lastFiredAt ? 0 : sameInstantCount + 1;
+      if (sameInstantCount > MAX_TIMERS_PER_INSTANT)
         throw new Error(`more than ${MAX_TIMERS_PER_INSTANT} timers fired without time passing`);
       lastFiredAt = timeline.nowMs;
       await nextTask();
@@ -60,7 +60,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
 
   return {
     now: () => timeline.nowMs,
-    wall: () => timeline.nowMs + wallOffset,
+    wall: () => timeline.nowMs + wallOffsetMs,
     setTimeout(fn, ms) {
       // Throw on a NaN or oversized delay. Real platforms fire such a timer immediately, which would hide the caller's
       // bug.
@@ -74,16 +74,16 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
         : createRandom(seed, "manual clock").bytes,
     async advance(ms) {
       assertDuration(ms);
-      if (advancing) throw new Error("a previous advance() call on this clock is still running");
-      advancing = true;
+      if (isAdvancing) throw new Error("a previous advance() call on this clock is still running");
+      isAdvancing = true;
       try {
-        await fireUntil(timeline.nowMs + ms);
+        await fireTimersUntil(timeline.nowMs + ms);
       } finally {
-        advancing = false;
+        isAdvancing = false;
       }
     },
     jumpWall(ms) {
-      wallOffset += ms;
+      wallOffsetMs += ms;
     },
     freeze(ms) {
       assertDuration(ms);

@@ -24,11 +24,11 @@ export interface Random {
  */
 export function createRandom(seed: number, label: string): Random {
   const generator = xoroshiro128plus(fnv1a(`${seed}/${label}`));
-  const float = () => uniformFloat64(generator);
+  const nextFloat = () => uniformFloat64(generator);
   const random: Random = {
-    chance: (probability) => float() < probability,
-    between: (from, to) => from + float() * (to - from),
-    magnitude: (from, to) => from * (to / from) ** float(),
+    chance: (probability) => nextFloat() < probability,
+    between: (from, to) => from + nextFloat() * (to - from),
+    magnitude: (from, to) => from * (to / from) ** nextFloat(),
     whole: (from, to) => uniformInt(generator, from, to),
     pick: <T>(list: readonly T[]) => list[uniformInt(generator, 0, list.length - 1)] as T,
     bytes(length) {

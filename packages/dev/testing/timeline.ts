@@ -21,19 +21,19 @@ export interface Timeline {
   skip(ms: number): void;
 }
 
-interface Event {
+interface ScheduledEvent {
   readonly atMs: number;
   readonly order: number;
   happen: (() => void) | undefined;
 }
 
 export function createTimeline(): Timeline {
-  const queue = new TinyQueue<Event>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
-  let [nowMs, events, order, pending] = [0, 0, 0, 0];
-  const takeCallback = (event: Event) => {
+  const queue = new TinyQueue<ScheduledEvent>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
+  let [nowMs, firedCount, nextOrder, pendingCount] = [0, 0, 0, 0];
+  const takeCallback = (event: ScheduledEvent) => {
     const { happen } = event;
     event.happen = undefined;
-    if (happen) pending--;
+    if (happen) pendingCount--;
     return happen;
   };
   return {
@@ -41,16 +41,16 @@ export function createTimeline(): Timeline {
       return nowMs;
     },
     get events() {
-      return events;
+      return firedCount;
     },
     get pending() {
-      return pending;
+      return pendingCount;
     },
     at(atMs, happen) {
       if (Number.isNaN(atMs)) throw new Error("an event's time must not be NaN");
-      const event: Event = { atMs: Math.max(atMs, nowMs), order: order++, happen };
+      const event: ScheduledEvent = { atMs: Math.max(atMs, nowMs), order: nextOrder++, happen };
       queue.push(event);
-      pending++;
+      pendingCount++;
       return { cancel: () => void takeCallback(event) };
     },
     next(untilMs = Number.POSITIVE_INFINITY) {
@@ -59,7 +59,7 @@ export function createTimeline(): Timeline {
         const happen = takeCallback(event);
         if (!happen) continue;
         nowMs = Math.max(nowMs, event.atMs);
-        events++;
+        firedCount++;
         happen();
         return true;
       }

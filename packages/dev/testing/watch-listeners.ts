@@ -10,15 +10,15 @@
  */
 export function watchListeners(signal: AbortSignal): ReadonlySet<unknown> {
   const listeners = new Set<unknown>();
-  const add = signal.addEventListener.bind(signal);
-  const remove = signal.removeEventListener.bind(signal);
-  signal.addEventListener = (...args: Parameters<typeof add>) => {
+  const originalAdd = signal.addEventListener.bind(signal);
+  const originalRemove = signal.removeEventListener.bind(signal);
+  signal.addEventListener = (...args: Parameters<typeof originalAdd>) => {
     listeners.add(args[1]);
-    add(...args);
+    originalAdd(...args);
   };
-  signal.removeEventListener = (...args: Parameters<typeof remove>) => {
+  signal.removeEventListener = (...args: Parameters<typeof originalRemove>) => {
     listeners.delete(args[1]);
-    remove(...args);
+    originalRemove(...args);
   };
   return listeners;
 }

@@ -2,7 +2,7 @@ import { groupBy } from "../core/commands/slots.ts";
 import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
 import type { Clock } from "../core/index.ts";
 import { countBytes, releaseCalls, withdrawCalls } from "./transport/requests.ts";
-import type { Call } from "./transport/transport.ts";
+import type { ServiceCall } from "./transport/transport.ts";
 
 /** An attempt that may have a lease, a queue entry, or an in-flight request at the service. */
 export interface OpenAttempt {
@@ -26,16 +26,16 @@ export interface AttemptListener {
   /** Called when retrying a request that has failed more than once. */
   onNoResponse?(): void;
   /** Called when an extend request is sent. `extended` rejects if it fails. */
-  onExtending?(extended: Promise<unknown>): void;
+  onExtending?(extendPromise: Promise<unknown>): void;
 }
 
-interface Entry extends OpenAttempt {
+interface AttemptEntry extends OpenAttempt {
   fence?: number | undefined;
   readonly since: number;
   /** When the lease expires, on the monotonic clock. */
   endsAt: number;
   /** How long the attempt waited before a wake-up granted the lease. Cleared once reported to the service. */
-  unreportedWait?: number | undefined;
+  unreportedWaitMs?: number | undefined;
   /** Another process may have adopted the lease, so only an explicit release ends it. */
   isHandedOver?: boolean;
 }
@@ -44,33 +44,33 @@ interface Entry extends OpenAttempt {
  * Called with the attempt before each request that may create a lease or queue entry. Called with `undefined` once the
  * attempt has no lease or queue entry.
  */
-export type OpenAttemptListener = (key: string, open: OpenAttempt | undefined) => void;
+export type OpenAttemptListener = (key: string, openAttempt: OpenAttempt | undefined) => void;
 
-const MAX_RELEASED = 10_000;
+const MAX_RELEASED_KEYS = 10_000;
 
 const entryKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
 
-export type Attempts = ReturnType<typeof createAttempts>;
+export type AttemptTracker = ReturnType<typeof createAttemptTracker>;
 
 /** Tracks open attempts locally, because there's no time to query the service when the page unloads. */
-export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
-  const entries = new Map<string, Entry>();
+export function createAttemptTracker(clock: Clock, listener?: OpenAttemptListener) {
+  const entries = new Map<string, AttemptEntry>();
   const attemptListeners = new Map<string, AttemptListener>();
   const releasedKeys = new Set<string>();
-  let sweepAtSize = 100;
+  let sweepThreshold = 100;
 
   function removeExpired(): void {
-    if (entries.size < sweepAtSize) return;
+    if (entries.size < sweepThreshold) return;
     const now = clock.now();
     for (const [key, { endsAt }] of entries) if (endsAt < now) remove(key);
-    sweepAtSize = Math.max(100, entries.size * 2);
+    sweepThreshold = Math.max(100, entries.size * 2);
   }
 
   function remove(key: string): void {
     if (entries.delete(key)) listener?.(key, undefined);
   }
 
-  function notify(key: string, { name, claim, asked, fence, isHandedOver }: Entry): void {
+  function notify(key: string, { name, claim, asked, fence, isHandedOver }: AttemptEntry): void {
     listener?.(key, isHandedOver ? undefined : { name, claim, asked, fence });
   }
 
@@ -80,10 +80,10 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
     /** Call this before each request. Returns the time since the attempt's first request. */
     asked(target: Target, claim: Claim, terms: AttemptTerms): number {
       const key = entryKey(target.name, claim);
-      const existing = entries.get(key);
-      if (existing) return clock.now() - existing.since;
+      const existingEntry = entries.get(key);
+      if (existingEntry) return clock.now() - existingEntry.since;
       removeExpired();
-      const entry: Entry = {
+      const entry: AttemptEntry = {
         name: target.name,
         claim,
         asked: { target, terms },
@@ -96,15 +96,22 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
     },
     granted(name: string, claim: Claim, fence: number, remainingMs: number): void {
       const key = entryKey(name, claim);
-      const previous = entries.get(key);
+      const previousEntry = entries.get(key);
       const now = clock.now();
-      const entry: Entry = { since: now, ...previous, name, claim, fence, endsAt: now + remainingMs };
+      const entry: AttemptEntry = {
+        since: now,
+        ...previousEntry,
+        name,
+        claim,
+        fence,
+        endsAt: now + remainingMs,
+      };
       // The service confirmed this grant, so it already knows the wait time.
-      entry.unreportedWait = undefined;
+      entry.unreportedWaitMs = undefined;
       entries.set(key, entry);
-      if (previous?.fence !== fence) notify(key, entry);
+      if (previousEntry?.fence !== fence) notify(key, entry);
     },
-    handedOver(name: string, claim: Claim): void {
+    recordHandover(name: string, claim: Claim): void {
       const key = entryKey(name, claim);
       const entry = entries.get(key);
       if (!entry || entry.isHandedOver) return;
@@ -114,18 +121,18 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
     queued: ({ attempt }: Claim, position: QueuePosition): void =>
       attemptListeners.get(attempt)?.onPlace?.(position),
     reportNoResponse: ({ attempt }: Claim): void => attemptListeners.get(attempt)?.onNoResponse?.(),
-    extending: ({ attempt }: Claim, extended: Promise<unknown>): void =>
-      attemptListeners.get(attempt)?.onExtending?.(extended),
+    reportExtending: ({ attempt }: Claim, extendPromise: Promise<unknown>): void =>
+      attemptListeners.get(attempt)?.onExtending?.(extendPromise),
     watchAttempt(attempt: string, listener: AttemptListener): () => void {
       attemptListeners.set(attempt, listener);
       return () => attemptListeners.delete(attempt);
     },
     /** Returns false if no open attempt has this nonce. */
-    grantedByWakeUp(nonce: string, fence: number): boolean {
+    recordWakeUpGrant(nonce: string, fence: number): boolean {
       for (const [key, entry] of entries) {
         if (entry.asked?.terms.nonce !== nonce) continue;
         entry.fence = fence;
-        entry.unreportedWait ??= clock.now() - entry.since;
+        entry.unreportedWaitMs ??= clock.now() - entry.since;
         entry.endsAt = clock.now() + entry.asked.terms.ttlMs;
         notify(key, entry);
         return true;
@@ -136,10 +143,10 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
      * Returns how long the attempt waited before a wake-up granted the lease. Also clears that value, so only one
      * request reports it to the service.
      */
-    unreportedWait(name: string, claim: Claim): number | undefined {
+    unreportedWaitMs(name: string, claim: Claim): number | undefined {
       const entry = entries.get(entryKey(name, claim));
-      const waitedMs = entry?.unreportedWait;
-      if (entry) entry.unreportedWait = undefined;
+      const waitedMs = entry?.unreportedWaitMs;
+      if (entry) entry.unreportedWaitMs = undefined;
       return waitedMs === undefined ? undefined : Math.round(waitedMs);
     },
     extended(name: string, claim: Claim, remainingMs: number): void {
@@ -150,20 +157,20 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
     },
     ended: (name: string, claim: Claim): void => remove(entryKey(name, claim)),
     all,
-    hasOpen: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
+    hasOpenAttempts: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
     /** Whether the page has released this attempt. If so, the attempt must not send more requests. */
     isReleased: (claim: Claim): boolean => releasedKeys.has(entryKey("", claim)),
     /** Drops all attempts except `keptClaims` so the page can release them. Waiters find out on their next request. */
     abandon(keptClaims: readonly Claim[] = []): OpenAttempt[] {
       const keptKeys = new Set(keptClaims.map((claim) => entryKey("", claim)));
-      const open = all().filter(({ claim }) => !keptKeys.has(entryKey("", claim)));
-      for (const { name, claim } of open) {
+      const abandonedAttempts = all().filter(({ claim }) => !keptKeys.has(entryKey("", claim)));
+      for (const { name, claim } of abandonedAttempts) {
         releasedKeys.add(entryKey("", claim));
         remove(entryKey(name, claim));
       }
       // The oldest entries can be evicted, because those attempts have certainly noticed their release by now.
-      for (const key of releasedKeys) if (releasedKeys.size > MAX_RELEASED) releasedKeys.delete(key);
-      return open;
+      for (const key of releasedKeys) if (releasedKeys.size > MAX_RELEASED_KEYS) releasedKeys.delete(key);
+      return abandonedAttempts;
     },
   };
 }
@@ -171,11 +178,11 @@ export function createAttempts(clock: Clock, listener?: OpenAttemptListener) {
 /** Browsers limit a closing page's requests to 64 KiB including headers (Fetch standard). */
 const MAX_BEACON_BYTES = 60_000;
 
-export function cleanupCalls(open: readonly OpenAttempt[]): Call[] {
-  const heldFirst = [...open].sort((a, b) => Number(!a.fence) - Number(!b.fence));
+export function cleanupCalls(openAttempts: readonly OpenAttempt[]): ServiceCall[] {
+  const sortedAttempts = [...openAttempts].sort((a, b) => Number(!a.fence) - Number(!b.fence));
   const groupKey = (attempt: OpenAttempt) =>
     attempt.fence ? entryKey("", attempt.claim) : attempt.asked?.terms;
-  return groupBy(heldFirst, groupKey).flatMap((group) => {
+  return groupBy(sortedAttempts, groupKey).flatMap((group) => {
     const [{ fence, claim, asked }] = group;
     if (fence)
       return releaseCalls(
@@ -187,7 +194,7 @@ export function cleanupCalls(open: readonly OpenAttempt[]): Call[] {
   });
 }
 
-export function limitToBeaconSize(calls: readonly Call[]): Call[] {
+export function limitToBeaconSize(calls: readonly ServiceCall[]): ServiceCall[] {
   let remainingBytes = MAX_BEACON_BYTES;
   return calls.filter(({ body = {} }) => {
     const bytes = countBytes(body);

@@ -7,14 +7,14 @@ import { type EventListener, HoldfastError } from "../core/index.ts";
 import type { ManagerCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
-import type { Attempts } from "./attempts.ts";
+import type { AttemptTracker } from "./attempts.ts";
 import { extendWithFallback, listWithFallback } from "./legacy.ts";
 import type { PagehidePause } from "./page/pagehide-pause.ts";
 import type { WorkerRenewal } from "./page/worker-renewal.ts";
 import {
   acquireAllBody,
   acquireBody,
-  extensions,
+  extendCalls,
   fitsInRequest,
   lockPath,
   pagePath,
@@ -24,23 +24,23 @@ import {
 import {
   readAcquire,
   readAcquireAll,
-  readBroken,
   readConvert,
-  readCount,
-  readHash,
+  readForceRelease,
   readInspection,
+  readLatchCount,
+  readLockPage,
   readNoContent,
-  readOutcome,
-  readPage,
-  readRemaining,
+  readReleaseOutcome,
+  readRemainingMs,
+  readWaiterHash,
 } from "./transport/responses.ts";
-import type { Call, ServiceResponse, Transport } from "./transport/transport.ts";
+import type { ServiceCall, ServiceResponse, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];
 type Operation = Extract<LockEvent, { type: "retried" }>["during"];
 
 /** The client's current session. Each time the client releases everything, a new session starts. */
-export interface Session {
+export interface ClientSession {
   /** Aborts when the page releases its waiting attempts. Each session has its own signal. */
   readonly signal: AbortSignal;
   /** Blocks acquire requests after the user leaves the page. */
@@ -51,8 +51,8 @@ export interface Session {
 
 export function createHttpCommands(
   transport: Transport,
-  attempts: Attempts,
-  session: Session,
+  attempts: AttemptTracker,
+  session: ClientSession,
   workerRenewal: WorkerRenewal | undefined,
 ): (emit: EventListener | undefined) => LockCommands & Pick<ManagerCommands, "onRenewal"> {
   return (emit) => {
@@ -70,10 +70,10 @@ export function createHttpCommands(
       during: Operation,
       names: readonly string[],
       options: RunOptions,
-      call: Call,
-      read: (response: ServiceResponse) => T | undefined,
+      call: ServiceCall,
+      readResponse: (response: ServiceResponse) => T | undefined,
     ) =>
-      transport.call(call, withRetryEvents(during, names, options), read).catch((error) => {
+      transport.call(call, withRetryEvents(during, names, options), readResponse).catch((error) => {
         throw withLockNames(error, names, options);
       });
 
@@ -84,21 +84,21 @@ export function createHttpCommands(
     async function sendAcquire<Reply extends { readonly status: string }>(
       names: readonly string[],
       claim: Claim,
-      willWait: boolean,
+      waitsForLock: boolean,
       options: RunOptions,
       request: (options: RunOptions) => Promise<Reply>,
     ): Promise<Reply | { readonly status: "ended" }> {
-      while (session.pagehidePause.isActive) await session.pagehidePause.wait(options, willWait);
+      while (session.pagehidePause.isActive) await session.pagehidePause.wait(options, waitsForLock);
       const { signal: sessionSignal } = session;
       session.check();
       if (attempts.isReleased(claim)) return { status: "ended" };
       let sendCount = 0;
-      const combined = combineSignals(options.signal, sessionSignal);
+      const combinedAbort = combineSignals(options.signal, sessionSignal);
       try {
         const { onRetry } = withRetryEvents("acquire", names, options);
         const reply = await request({
           ...options,
-          signal: combined.signal,
+          signal: combinedAbort.signal,
           onRetry(info) {
             if (info.attempt > 1) attempts.reportNoResponse(claim);
             onRetry?.(info);
@@ -124,7 +124,7 @@ export function createHttpCommands(
         if (sendCount === 0 || (sendCount === 1 && !isOutcomeUnknown)) forgetAttempts(names, claim);
         throw error;
       } finally {
-        combined.stop();
+        combinedAbort.stop();
       }
     }
 
@@ -149,18 +149,18 @@ export function createHttpCommands(
       async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
         const { name } = target;
         const path = lockPath(name, "acquire");
-        const willWait = acquireMode === "wait" || acquireMode === "barge";
+        const waitsForLock = acquireMode === "wait" || acquireMode === "barge";
         let hash: string | undefined;
-        const reply = await sendAcquire([name], claim, willWait, options, (options) => {
+        const reply = await sendAcquire([name], claim, waitsForLock, options, (options) => {
           const waitedMs = Math.round(attempts.asked(target, claim, terms));
           const body = {
-            ...acquireBody(target, claim, terms, willWait ? waitedMs : undefined),
+            ...acquireBody(target, claim, terms, waitsForLock ? waitedMs : undefined),
             ...(acquireMode.startsWith("barge") && { fair: false }),
             ...(acquireMode === "barge-steal" && { steal: true }),
             ...(maxWaiters > 0 && { maxWaiters }),
           };
           return transport.call({ path, body, name }, options, (response) => {
-            hash = readHash(response);
+            hash = readWaiterHash(response);
             return readAcquire(response);
           });
         });
@@ -168,7 +168,7 @@ export function createHttpCommands(
           recordGrant(name, claim, reply, reply.fence);
           // Discard any wait time that a wake-up recorded while this request was in flight. The request has already
           // reported the wait to the service.
-          attempts.unreportedWait(name, claim);
+          attempts.unreportedWaitMs(name, claim);
         }
         if (reply.status === "queued")
           attempts.queued(claim, { position: reply.place, freeInMs: reply.freeInMs, hash });
@@ -188,8 +188,8 @@ export function createHttpCommands(
         return reply;
       },
       async extend(leases, options) {
-        const rows = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
-          const waitedMs = attempts.unreportedWait(name, { attempt, owner });
+        const extendRows = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
+          const waitedMs = attempts.unreportedWaitMs(name, { attempt, owner });
           const optionalFields = {
             ...(minFence && { minFence }),
             ...(waitedMs !== undefined && { waitedMs }),
@@ -197,36 +197,36 @@ export function createHttpCommands(
           return { name, owner, attemptId: attempt, ttlMs, ...optionalFields };
         });
         const names = leases.map(({ name }) => name);
-        const extend = async (batches: ReturnType<typeof extensions>) => {
+        const extend = async (batches: ReturnType<typeof extendCalls>) => {
           const runOptions = withRetryEvents(
             "extend",
             names,
             batches.length > 1 ? withFirstOnSend(options) : options,
           );
           const responses = batches.map(({ call, count }) =>
-            transport.call(call, runOptions, (response) => readRemaining(response, count)),
+            transport.call(call, runOptions, (response) => readRemainingMs(response, count)),
           );
           // A dialog may have blocked the page and delayed this response, while the stand-in worker kept renewing the
           // lease. Process the worker's renewals first, or the lease would look expired.
           return (await Promise.all(responses).finally(workerRenewal?.flush)).flat();
         };
-        const extended = extendWithFallback(rows, (rowsToSend) => extend(extensions(rowsToSend)));
-        for (const lease of leases) attempts.extending(lease, extended);
-        const remaining = await extended;
+        const extendPromise = extendWithFallback(extendRows, (rowsToSend) => extend(extendCalls(rowsToSend)));
+        for (const lease of leases) attempts.reportExtending(lease, extendPromise);
+        const remainingMsList = await extendPromise;
         for (const [i, { name, attempt, owner }] of leases.entries())
-          attempts.extended(name, { attempt, owner }, remaining[i] ?? 0);
-        return remaining;
+          attempts.extended(name, { attempt, owner }, remainingMsList[i] ?? 0);
+        return remainingMsList;
       },
       async release(leases, claim, options) {
-        const [first] = leases;
-        const waitedMs = first && attempts.unreportedWait(first.name, claim);
+        const [firstLease] = leases;
+        const waitedMs = firstLease && attempts.unreportedWaitMs(firstLease.name, claim);
         const names = leases.map(({ name }) => name);
         const calls = releaseCalls(leases, claim, waitedMs);
-        const released = await Promise.all(
-          calls.map((call) => send("release", names, options, call, readOutcome)),
+        const releaseResults = await Promise.all(
+          calls.map((call) => send("release", names, options, call, readReleaseOutcome)),
         );
         forgetAttempts(names, claim);
-        return released.every((wasReleased) => wasReleased);
+        return releaseResults.every((wasReleased) => wasReleased);
       },
       async takeBack(targets, claim, terms, options) {
         const names = targets.map(({ name }) => name);
@@ -261,17 +261,20 @@ export function createHttpCommands(
           : holderId !== "" && { holder: holderId };
         const body = { attemptId: attempt, ...holderFilter };
         const call = { method: "DELETE", path: lockPath(name), body, name } as const;
-        return send("release", [name], options, call, readBroken);
+        return send("release", [name], options, call, readForceRelease);
       },
       async latch(name, { count, keepMs, attempt, n }, options) {
         const body = { count, keepMs, n, ...(attempt !== "" && { attemptId: attempt }) };
         const path = lockPath(name, "count-down").replace("v1/locks/", "v1/latches/");
-        return send("latch", [name], options, { path, body, name }, (response) => readCount(response, count));
+        return send("latch", [name], options, { path, body, name }, (response) =>
+          readLatchCount(response, count),
+        );
       },
       async list(query, options) {
         const path = pagePath("v1/locks", { ...query, limit: Math.min(query.limit, 100) });
-        const get = (path: string) => send("inspect", [], options, { method: "GET", path }, readPage);
-        return listWithFallback(path, get);
+        const fetchPage = (path: string) =>
+          send("inspect", [], options, { method: "GET", path }, readLockPage);
+        return listWithFallback(path, fetchPage);
       },
     };
   };

@@ -2,9 +2,9 @@ import { combineSignals } from "../core/abort.ts";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
-import type { Session } from "./commands.ts";
+import type { ClientSession } from "./commands.ts";
 import { withStreamSlot } from "./page/stream-slots.ts";
-import type { Call, Transport } from "./transport/transport.ts";
+import type { ServiceCall, Transport } from "./transport/transport.ts";
 
 /** The service sends keep-alive comments more often than this, so longer silence means the stream is dead. */
 const IDLE_TIMEOUT_MS = 40_000;
@@ -12,35 +12,35 @@ const IDLE_TIMEOUT_MS = 40_000;
 export type OnEvent = (type: string, data: string) => void;
 
 /** Resolves when the stream ends or fails to open. Never rejects. */
-export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
+export type ReadStream = (call: ServiceCall, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
 export function createStreamReader(
   transport: Transport,
-  session: Session,
+  session: ClientSession,
   clock: Clock,
   timeoutMs: number,
 ): ReadStream {
   return async (call, onEvent, signal) => {
     const stopController = new AbortController();
     const stop = () => stopController.abort();
-    const combined = combineSignals(signal, session.signal, stopController.signal);
+    const combinedAbort = combineSignals(signal, session.signal, stopController.signal);
     let timer: unknown;
     const onBytes = () => {
       clock.clearTimeout(timer);
       timer = backgroundTimer(clock, stop, IDLE_TIMEOUT_MS);
     };
-    const read = async () => {
+    const readStream = async () => {
       // Behind a buffering proxy, no data ever arrives. Wait only `timeoutMs` for the first bytes, so the caller can
       // fall back to polling early.
       timer = backgroundTimer(clock, stop, timeoutMs);
-      const { ok, body } = await transport.open(call, combined.signal);
-      if (ok && body) await readEvents(body, onEvent, onBytes, combined.signal);
+      const { ok, body } = await transport.open(call, combinedAbort.signal);
+      if (ok && body) await readEvents(body, onEvent, onBytes, combinedAbort.signal);
       else await body?.cancel();
     };
     // Ignore errors. Without a stream, waiters and watchers poll, and those requests surface any error.
-    await withStreamSlot(transport.url, read, stop).catch(() => {});
+    await withStreamSlot(transport.url, readStream, stop).catch(() => {});
     clock.clearTimeout(timer);
-    combined.stop();
+    combinedAbort.stop();
   };
 }
 
@@ -54,18 +54,18 @@ function readEvents(
   onBytes: () => void,
   signal: AbortSignal,
 ): Promise<void> {
-  let type = "";
-  let data: string[] = [];
+  let eventType = "";
+  let dataLines: string[] = [];
   const onLines = (lines: readonly string[]) => {
     onBytes();
     for (const line of lines) {
-      const [, field, text = ""] = /^(\w+)(?:: ?(.*))?$/s.exec(line) ?? [];
-      if (field === "event") type = text;
-      if (field === "data") data.push(text);
+      const [, field, fieldValue = ""] = /^(\w+)(?:: ?(.*))?$/s.exec(line) ?? [];
+      if (field === "event") eventType = fieldValue;
+      if (field === "data") dataLines.push(fieldValue);
       if (line !== "") continue;
-      if (type !== "" || data.length > 0) onEvent(type, data.join("\n"));
-      type = "";
-      data = [];
+      if (eventType !== "" || dataLines.length > 0) onEvent(eventType, dataLines.join("\n"));
+      eventType = "";
+      dataLines = [];
     }
   };
   return readLines(body, MAX_LINE_LENGTH, onLines, signal);

@@ -24,7 +24,7 @@ export interface ClientInternals {
   /** Calls `listener` when the client is closed, after its leases were marked as lost. */
   onClose(listener: () => void): void;
   readonly workers: Set<WatchedWorker>;
-  send(open: readonly OpenAttempt[]): Promise<void>;
+  send(openAttempts: readonly OpenAttempt[]): Promise<void>;
   /** Prefetches the token, because there's no time when the page unloads. */
   prepare(): void;
   /** Resolves to true on success. */

@@ -1,7 +1,7 @@
 import { invalid } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
 import { getOutermostLease } from "../core/lease/nested.ts";
-import { releaseLater } from "../core/lease/release.ts";
+import { releaseInBackground } from "../core/lease/release.ts";
 import { MAX_WAIT_MS } from "../core/limits.ts";
 import { checkKnown } from "../core/validate.ts";
 import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/idle.ts";
@@ -27,15 +27,15 @@ export function keepInPage(lease: Lease, options: IdleOptions = {}): void {
   const { keeper, leaseState: state } = getOutermostLease(lease);
   if (state.hasEnded) return;
   const isRenewing = state.maxHold !== undefined;
-  if (!isRenewing) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseLater(keeper, state));
+  if (!isRenewing) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseInBackground(keeper, state));
   if (idleMs === undefined) return;
-  const stop = whenIdle(keeper.clock, idleMs, {
+  const stopIdleTimer = whenIdle(keeper.clock, idleMs, {
     save: () => onIdle?.(lease),
     release() {
       // A plain release wouldn't abort the signal, so the page would keep editing.
       state.lose("taken");
-      void releaseLater(keeper, state);
+      void releaseInBackground(keeper, state);
     },
   });
-  state.onEnd(stop);
+  state.onEnd(stopIdleTimer);
 }

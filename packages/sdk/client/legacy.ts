@@ -13,9 +13,12 @@ export function extendWithFallback<Row extends { readonly minFence?: number }>(
 }
 
 /** If an older service rejects `details`, retries without it, and the locks are then inspected individually. */
-export function listWithFallback<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
-  return get(`${path}&details=true`).catch((error) => {
-    if (hasCode(error, "invalid-argument")) return get(path);
+export function listWithFallback<Page>(
+  path: string,
+  fetchPage: (path: string) => Promise<Page>,
+): Promise<Page> {
+  return fetchPage(`${path}&details=true`).catch((error) => {
+    if (hasCode(error, "invalid-argument")) return fetchPage(path);
     throw error;
   });
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../core/index.ts";
-import { createAttempts } from "./attempts.ts";
+import { createAttemptTracker } from "./attempts.ts";
 import { createClient } from "./create-client.ts";
 import { watchWorker } from "./worker.ts";
 
@@ -220,7 +220,7 @@ it("the requests sent on pagehide stay within the browser's 64 KiB keepalive lim
 });
 
 it("the client remembers only the 10,000 most recent attempts that it released", () => {
-  const attempts = createAttempts(systemClock);
+  const attempts = createAttemptTracker(systemClock);
   const claims = Array.from({ length: 10_001 }, (_, i) => ({ attempt: `attempt-${i}`, owner: "owner" }));
   for (const claim of claims) attempts.granted("name", claim, 1, 30_000);
   attempts.abandon();

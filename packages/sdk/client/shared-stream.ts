@@ -2,7 +2,7 @@ import { onAbort } from "../core/abort.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
 import type { OnEvent, ReadStream } from "./event-stream.ts";
 
-interface Consumer {
+interface StreamConsumer {
   readonly onEvent: OnEvent;
   readonly onEnd: () => void;
 }
@@ -12,15 +12,15 @@ interface Consumer {
  * is reopened to serve both.
  */
 export class SharedStream {
-  readonly #read: ReadStream;
-  #wakeUpConsumer: (Consumer & { readonly channel: string }) | undefined;
-  #watchConsumer: (Consumer & { readonly names: readonly string[] }) | undefined;
-  #controller: AbortController | undefined;
+  readonly #readStream: ReadStream;
+  #wakeUpConsumer: (StreamConsumer & { readonly channel: string }) | undefined;
+  #watchConsumer: (StreamConsumer & { readonly names: readonly string[] }) | undefined;
+  #streamController: AbortController | undefined;
   /** Resolves once the latest stream has ended and freed its slot. */
-  #ended: Promise<void> = Promise.resolve();
+  #streamEnded: Promise<void> = Promise.resolve();
 
-  constructor(read: ReadStream) {
-    this.#read = read;
+  constructor(readStream: ReadStream) {
+    this.#readStream = readStream;
   }
 
   /** Resolves when listening stops, which tells the caller that it may now miss messages. */
@@ -37,7 +37,7 @@ export class SharedStream {
     // The shared stream carries only one `wake:` channel, so open a separate stream for any other channel. Latches have
     // their own channels, and so do the waiters in each Worker request.
     if (this.#wakeUpConsumer || !channel.startsWith("wake:"))
-      return this.#read({ path: "v1/wake-ups", body: { channel } }, onEvent, signal);
+      return this.#readStream({ path: "v1/wake-ups", body: { channel } }, onEvent, signal);
     return this.#addConsumer(signal, (onEnd) => {
       this.#wakeUpConsumer = onEnd && { channel, onEvent, onEnd };
     });
@@ -67,19 +67,19 @@ export class SharedStream {
   }
 
   #stop(): void {
-    this.#controller?.abort();
-    this.#controller = undefined;
+    this.#streamController?.abort();
+    this.#streamController = undefined;
   }
 
   #reopen(): void {
-    const previous = this.#controller && this.#ended;
+    const previousStreamEnded = this.#streamController && this.#streamEnded;
     this.#stop();
-    this.#controller = new AbortController();
-    this.#ended = this.#run(this.#controller.signal, previous);
+    this.#streamController = new AbortController();
+    this.#streamEnded = this.#run(this.#streamController.signal, previousStreamEnded);
   }
 
-  async #run(signal: AbortSignal, previous: Promise<void> | undefined): Promise<void> {
-    if (previous) await previous;
+  async #run(signal: AbortSignal, previousStreamEnded: Promise<void> | undefined): Promise<void> {
+    if (previousStreamEnded) await previousStreamEnded;
     if (signal.aborted) return;
     const { channel } = this.#wakeUpConsumer ?? {};
     const { names } = this.#watchConsumer ?? {};
@@ -92,7 +92,11 @@ export class SharedStream {
       this.#wakeUpConsumer?.onEvent(type, data);
       this.#watchConsumer?.onEvent(type, data);
     };
-    await this.#read({ path: names ? "v1/watch" : "v1/wake-ups", body: { names, channel } }, onEvent, signal);
+    await this.#readStream(
+      { path: names ? "v1/watch" : "v1/wake-ups", body: { names, channel } },
+      onEvent,
+      signal,
+    );
     if (signal.aborted) return;
     this.#watchConsumer?.onEnd();
     // If the watch stream never opened, reconnect for wake-ups only. The service may offer them even though it rejected

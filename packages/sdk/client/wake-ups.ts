@@ -1,12 +1,12 @@
 import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import { createSubscribe } from "../core/store/subscribe.ts";
-import type { Attempts } from "./attempts.ts";
+import type { AttemptTracker } from "./attempts.ts";
 import type { SharedStream } from "./shared-stream.ts";
 
 export function createWakeUpSubscriber(
   stream: SharedStream,
-  attempts: Attempts,
+  attempts: AttemptTracker,
   clock: Clock,
   timeoutMs: number,
 ): Subscribe {
@@ -23,7 +23,7 @@ export function createWakeUpSubscriber(
  * Passes a wake-up message through, unless it grants a lease to an attempt that the page already released. In that
  * case, returns the "ask" message, which means poll again.
  */
-function filterReleasedGrant(attempts: Attempts, message: string): string {
+function filterReleasedGrant(attempts: AttemptTracker, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
-  return type !== "granted" || attempts.grantedByWakeUp(nonce, Number(fence)) ? message : "ask";
+  return type !== "granted" || attempts.recordWakeUpGrant(nonce, Number(fence)) ? message : "ask";
 }

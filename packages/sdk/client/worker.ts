@@ -25,7 +25,7 @@ function checkWebLocks(feature: string): void {
     throw invalid(`${feature} needs navigator.locks, which is only available in secure contexts (HTTPS).`);
 }
 
-interface Reporter {
+interface PageReporter {
   /** Resolves once the page can detect worker termination. Requests must wait for this. */
   readonly ready: Promise<void>;
   readonly report: OpenAttemptListener;
@@ -41,14 +41,14 @@ export function createPageReporter(
   clock: Clock,
   pagehidePause: PagehidePause,
   onLost: () => void,
-): Reporter {
+): PageReporter {
   checkWebLocks("releasePort");
   const post = (message: MessageFromWorker) => port.postMessage(message);
   // Use a random name so other same-origin code can't acquire it.
-  const name = `holdfast:${[...clock.randomBytes(16)].join(".")}`;
-  let end = () => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
+  const webLockName = `holdfast:${[...clock.randomBytes(16)].join(".")}`;
+  let releaseWebLock = () => {};
+  const reporterEnded = new Promise<void>((resolve) => {
+    releaseWebLock = resolve;
   });
   port.onmessage = ({ data }: MessageEvent<MessageToWorker>) => {
     if (data?.isLeft) pagehidePause.begin();
@@ -57,10 +57,10 @@ export function createPageReporter(
   };
   const ready = new Promise<void>((resolve, reject) => {
     navigator.locks
-      .request(name, () => {
-        post({ watch: name });
+      .request(webLockName, () => {
+        post({ watch: webLockName });
         resolve();
-        return ended;
+        return reporterEnded;
       })
       .catch(reject);
   });
@@ -70,7 +70,7 @@ export function createPageReporter(
     report: (key, open) => post({ key, open }),
     end() {
       post({ end: true });
-      end();
+      releaseWebLock();
     },
   };
 }

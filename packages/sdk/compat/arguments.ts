@@ -5,7 +5,7 @@ import { checkMs } from "../core/validate.ts";
 // The original libraries accept more inputs than Holdfast does, and existing code relies on that.
 
 /** Converts numeric resources, such as row IDs, to strings, as a Redis client would. */
-export function nameOf(resource: string): string {
+export function toLockName(resource: string): string {
   return typeof resource === "bigint" || Number.isFinite(resource) ? String(resource) : resource;
 }
 

@@ -33,21 +33,24 @@ export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEn
 export function resolveLocks<Locks extends Mutexes>(
   className: string,
   source: LockSource<Locks>,
-  create: (apiName: string, options: LocksOptions) => Locks,
+  createLockClient: (apiName: string, options: LocksOptions) => Locks,
 ): Locks {
-  const input = Object(source) as Partial<Locks & Store & RestEndpoint & UpstashClientInternals>;
-  if (typeof input.acquire === "function" && typeof input.tryAcquire === "function") return source as Locks;
-  if (typeof input.run === "function") return create(className, { store: source as Store });
-  const { baseUrl, headers } = input.client ?? {};
+  const sourceObject = Object(source) as Partial<Locks & Store & RestEndpoint & UpstashClientInternals>;
+  if (typeof sourceObject.acquire === "function" && typeof sourceObject.tryAcquire === "function")
+    return source as Locks;
+  if (typeof sourceObject.run === "function") return createLockClient(className, { store: source as Store });
+  const { baseUrl, headers } = sourceObject.client ?? {};
   const token = /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1];
   // An `@upstash/redis` client created without credentials (during a build, for example) has an empty URL and the
   // literal token "undefined". Treat that token as missing.
-  if (typeof input.pipeline === "function" && baseUrl !== undefined)
-    return create(className, {
+  if (typeof sourceObject.pipeline === "function" && baseUrl !== undefined)
+    return createLockClient(className, {
       store: restStore({ url: baseUrl, token: token === "undefined" ? "" : token }),
     });
-  if ("url" in input || "token" in input)
-    return create(className, { store: restStore({ url: input.url, token: input.token }) });
+  if ("url" in sourceObject || "token" in sourceObject)
+    return createLockClient(className, {
+      store: restStore({ url: sourceObject.url, token: sourceObject.token }),
+    });
   throw wrongClient(
     `${className} needs a configured @upstash/redis client, { url, token }, a lock client, or a store like ` +
       "upstashStore(client) from holdfast/upstash or ioredisStore(client) from holdfast/redis",

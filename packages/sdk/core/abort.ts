@@ -14,14 +14,14 @@ const sharedListeners = new WeakMap<AbortSignal, SharedListener>();
  */
 export function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {
   if (!signal) return () => {};
-  const shared = sharedListeners.get(signal) ?? addSharedListener(signal);
-  const { callbacks, callAll } = shared;
+  const sharedListener = sharedListeners.get(signal) ?? addSharedListener(signal);
+  const { callbacks, callAll } = sharedListener;
   // Wrap the callback, because the same function may be registered twice.
-  const entry = () => callback();
-  callbacks.add(entry);
+  const wrappedCallback = () => callback();
+  callbacks.add(wrappedCallback);
   return () => {
-    callbacks.delete(entry);
-    if (callbacks.size > 0 || sharedListeners.get(signal) !== shared) return;
+    callbacks.delete(wrappedCallback);
+    if (callbacks.size > 0 || sharedListeners.get(signal) !== sharedListener) return;
     sharedListeners.delete(signal);
     signal.removeEventListener("abort", callAll);
   };
@@ -54,22 +54,25 @@ function addSharedListener(signal: AbortSignal): SharedListener {
     // An earlier callback may have removed a later one.
     for (const callback of [...callbacks]) if (callbacks.has(callback)) callback();
   };
-  const shared = { callbacks, callAll };
-  sharedListeners.set(signal, shared);
+  const sharedListener = { callbacks, callAll };
+  sharedListeners.set(signal, sharedListener);
   signal.addEventListener("abort", callAll);
-  return shared;
+  return sharedListener;
 }
 
 /** Abort reasons, for platforms that discard them. */
-const reasons = new WeakMap<AbortSignal, unknown>();
+const abortReasons = new WeakMap<AbortSignal, unknown>();
 
 /** Adds `reason` and `throwIfAborted` to the signals of older platforms, such as React Native. */
 export function polyfillSignal(signal: AbortSignal): AbortSignal {
   if (typeof signal.throwIfAborted === "function") return signal;
   const readReason = () => {
-    if (signal.aborted && !reasons.has(signal))
-      reasons.set(signal, Object.assign(new Error("This operation was aborted."), { name: "AbortError" }));
-    return reasons.get(signal);
+    if (signal.aborted && !abortReasons.has(signal))
+      abortReasons.set(
+        signal,
+        Object.assign(new Error("This operation was aborted."), { name: "AbortError" }),
+      );
+    return abortReasons.get(signal);
   };
   return Object.defineProperties(signal, {
     reason: { configurable: true, get: readReason },
@@ -86,7 +89,7 @@ export function polyfillSignal(signal: AbortSignal): AbortSignal {
 /** Aborts with a reason, even on platforms that ignore it. */
 export function abortWith(controller: AbortController, reason: unknown): void {
   if (polyfillSignal(controller.signal).aborted) return;
-  reasons.set(controller.signal, reason);
+  abortReasons.set(controller.signal, reason);
   controller.abort(reason);
 }
 
@@ -100,7 +103,7 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
     check();
     return read.call(signal);
   };
-  const members: PropertyDescriptorMap = {
+  const guardedProperties: PropertyDescriptorMap = {
     throwIfAborted: { configurable: true, writable: true, value: withCheck(throwIfAborted) },
   };
   for (const name of ["aborted", "reason"] as const) {
@@ -111,7 +114,7 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
     if (ownDescriptor && !ownDescriptor.get) continue;
     // Use `Reflect.get`, because older workerd versions throw if the prototype's descriptor is read.
     const readInherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
-    members[name] = { configurable: true, get: withCheck(ownDescriptor?.get ?? readInherited) };
+    guardedProperties[name] = { configurable: true, get: withCheck(ownDescriptor?.get ?? readInherited) };
   }
-  return Object.defineProperties(signal, members);
+  return Object.defineProperties(signal, guardedProperties);
 }

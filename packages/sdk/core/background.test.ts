@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { createBackground } from "./background.ts";
+import { createBackgroundRunner } from "./background.ts";
 
 // Each warning is logged once per process, so each test uses a different public function name.
 
@@ -17,12 +17,12 @@ describe("background work in a Cloudflare Worker", () => {
 
   it("warns only once about a missing waitUntil, even if each request creates a client", () => {
     for (let request = 0; request < 3; request++)
-      createBackground("createJobs", undefined)(Promise.resolve());
+      createBackgroundRunner("createJobs", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("createJobs({ …, waitUntil })")]]);
   });
 
   it("tells Padlock users to pass waitUntil to createLocks, because Padlock has no such option", () => {
-    createBackground("Padlock", undefined)(Promise.resolve());
+    createBackgroundRunner("Padlock", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([
       [expect.stringMatching(/Replace Padlock's Redis client.*createLocks\({ env, waitUntil/)],
     ]);
@@ -35,20 +35,20 @@ describe("background work in a Cloudflare Worker", () => {
         this.#works.push(work);
       }
     }
-    createBackground("createDetached", new ExecutionContext().waitUntil)(Promise.resolve());
+    createBackgroundRunner("createDetached", new ExecutionContext().waitUntil)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("(work) => ctx.waitUntil(work)")]]);
   });
 
   it("passes waitUntil a promise that resolves even if the work fails, and logs no warning", async () => {
     const waitUntil = vi.fn();
-    createBackground("createLocks", waitUntil)(Promise.reject(new Error("no answer")));
+    createBackgroundRunner("createLocks", waitUntil)(Promise.reject(new Error("no answer")));
     await expect(waitUntil.mock.calls[0]?.[0]).resolves.toBeUndefined();
     expect(warn).not.toHaveBeenCalled();
   });
 });
 
 it("background work logs no waitUntil warning in a long-running process", () => {
-  createBackground("createLocks", undefined)(Promise.resolve());
+  createBackgroundRunner("createLocks", undefined)(Promise.resolve());
   expect(warn).not.toHaveBeenCalled();
 });
 
@@ -56,7 +56,7 @@ it.each(["@vercel/request-context", "@next/request-context"])(
   "background work uses the current request's waitUntil from %s",
   (name) => {
     const requests = [{ waitUntil: vi.fn() }, { waitUntil: vi.fn() }];
-    const background = createBackground("createLocks", undefined);
+    const background = createBackgroundRunner("createLocks", undefined);
     for (const request of requests) {
       vi.stubGlobal(Symbol.for(name), { get: () => request });
       background(Promise.resolve());
@@ -68,7 +68,7 @@ it.each(["@vercel/request-context", "@next/request-context"])(
 it("background work uses EdgeRuntime.waitUntil on Supabase", () => {
   const EdgeRuntime = { waitUntil: vi.fn() };
   vi.stubGlobal("EdgeRuntime", EdgeRuntime);
-  createBackground("createLocks", undefined)(Promise.resolve());
+  createBackgroundRunner("createLocks", undefined)(Promise.resolve());
   expect(EdgeRuntime.waitUntil.mock.contexts).toEqual([EdgeRuntime]);
 });
 
@@ -78,7 +78,7 @@ describe("background work in Netlify Functions, which run on AWS Lambda", () => 
 
   it("uses the current request's waitUntil and logs no warning", () => {
     const requests = [{ waitUntil: vi.fn() }, { waitUntil: vi.fn() }];
-    const background = createBackground("createOnNetlify", undefined);
+    const background = createBackgroundRunner("createOnNetlify", undefined);
     for (const context of requests) {
       vi.stubGlobal("Netlify", { context });
       background(Promise.resolve());
@@ -89,7 +89,7 @@ describe("background work in Netlify Functions, which run on AWS Lambda", () => 
 
   it("warns that Lambda will freeze the work if a Lambda-style handler has no Netlify context", () => {
     vi.stubGlobal("Netlify", { context: null });
-    createBackground("createInOldForm", undefined)(Promise.resolve());
+    createBackgroundRunner("createInOldForm", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("Lambda freezes that work")]]);
   });
 });

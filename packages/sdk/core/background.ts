@@ -14,17 +14,17 @@ type WaitUntil = (work: Promise<unknown>) => void;
 export type RunInBackground = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
 /** `apiName` names the public function or class that was called. */
-export function createBackground(apiName: string, waitUntil: WaitUntil | undefined): RunInBackground {
+export function createBackgroundRunner(apiName: string, waitUntil: WaitUntil | undefined): RunInBackground {
   return (work, options) => {
-    const settled = work.catch(() => {});
+    const settledPromise = work.catch(() => {});
     warnWithoutWaitUntil(apiName, waitUntil);
     // Lambda has no `waitUntil` and most calls don't need one, so only warn about work that outlives its call.
     if (!options?.endsWithCall && lacksWaitUntil(waitUntil) && isLambda()) warnOnce(lambdaWarning(apiName));
     try {
-      (waitUntil ?? findWaitUntil())?.(settled);
+      (waitUntil ?? findWaitUntil())?.(settledPromise);
     } catch (error) {
       // A failing `waitUntil` must not affect the lock.
-      if (error instanceof TypeError) warnOnce(unboundWarning(apiName));
+      if (error instanceof TypeError) warnOnce(unboundWaitUntilWarning(apiName));
     }
   };
 }
@@ -63,8 +63,8 @@ function lambdaWarning(apiName: string): string {
 
 /** The compatibility classes have no `waitUntil` option, so their users must pass it to `createLocks` instead. */
 function waitUntilAdvice(apiName: string, otherOptions: string): string {
-  const isClass = /^[A-Z]/.test(apiName);
-  return isClass
+  const isCompatClass = /^[A-Z]/.test(apiName);
+  return isCompatClass
     ? `Replace ${apiName}'s Redis client with createLocks({ ${otherOptions}, waitUntil })`
     : `Call ${apiName}({ …, waitUntil })`;
 }
@@ -77,7 +77,7 @@ function isLambda(): boolean {
   return detectPlatform() === "lambda";
 }
 
-function unboundWarning(apiName: string): string {
+function unboundWaitUntilWarning(apiName: string): string {
   return (
     `the waitUntil passed to ${apiName} threw a TypeError, so background work may be cut short. If it's a method, ` +
     "wrap it: waitUntil: (work) => ctx.waitUntil(work)."
@@ -90,20 +90,20 @@ const REQUEST_CONTEXTS = [
   /* @__PURE__ */ Symbol.for("@next/request-context"),
 ];
 
-interface Host {
+interface WaitUntilHost {
   readonly waitUntil?: WaitUntil;
 }
 
-interface Globals {
-  readonly [requestContext: symbol]: { get?(): Host | undefined } | undefined;
+interface PlatformGlobals {
+  readonly [requestContext: symbol]: { get?(): WaitUntilHost | undefined } | undefined;
   /** `context` is `null` outside a request and in Lambda-style handlers. */
-  readonly Netlify?: { readonly context?: Host | null };
+  readonly Netlify?: { readonly context?: WaitUntilHost | null };
   /** Supabase's global. On Vercel's edge runtime, this is a string. */
-  readonly EdgeRuntime?: Host;
+  readonly EdgeRuntime?: WaitUntilHost;
 }
 
 function findWaitUntil(): WaitUntil | undefined {
-  const globals = globalThis as unknown as Globals;
+  const globals = globalThis as unknown as PlatformGlobals;
   const contexts = REQUEST_CONTEXTS.map((symbol) => globals[symbol]?.get?.());
   const host = [...contexts, globals.Netlify?.context, globals.EdgeRuntime].find(
     (candidate) => candidate?.waitUntil,

@@ -42,28 +42,28 @@ const platformDateNow = Date.now;
  * `Date.now`, so the mocked date doesn't make leases expire.
  */
 function wallTime(clock: Clock): number {
-  const readsDate = clock.wall === systemClock.wall;
-  return readsDate && performance.now === platformNow ? platformDateNow() : clock.wall();
+  const usesSystemWallClock = clock.wall === systemClock.wall;
+  return usesSystemWallClock && performance.now === platformNow ? platformDateNow() : clock.wall();
 }
 
 /** Bytes to buffer at a time. Each `getRandomValues` call takes microseconds regardless of length. */
-const POOL_BYTES = 1024;
+const RANDOM_POOL_BYTES = 1024;
 /** The buffer's maximum age, so processes resumed from the same snapshot don't reuse its bytes. */
 const MAX_POOL_AGE_MS = 1000;
-let pool = new Uint8Array();
+let randomPool = new Uint8Array();
 let poolFilledAt = 0;
 let poolOffset = 0;
 
 /** Never hands out the same buffered bytes twice. */
 function pooledRandomBytes(length: number): Uint8Array {
   const now = Date.now();
-  if (poolOffset + length > pool.length || Math.abs(now - poolFilledAt) > MAX_POOL_AGE_MS) {
-    pool = crypto.getRandomValues(new Uint8Array(Math.max(length, POOL_BYTES)));
+  if (poolOffset + length > randomPool.length || Math.abs(now - poolFilledAt) > MAX_POOL_AGE_MS) {
+    randomPool = crypto.getRandomValues(new Uint8Array(Math.max(length, RANDOM_POOL_BYTES)));
     poolFilledAt = now;
     poolOffset = 0;
   }
   poolOffset += length;
-  return pool.subarray(poolOffset - length, poolOffset);
+  return randomPool.subarray(poolOffset - length, poolOffset);
 }
 
 /** @throws HoldfastError `invalid-argument` if a `Clock` method is missing. */
@@ -92,8 +92,13 @@ export function backgroundTimer(clock: Clock, fn: () => void, ms: number): unkno
 }
 
 /** Waits `ms` milliseconds, or rejects with the signal's reason. */
-export function sleep(clock: Clock, ms: number, signal?: AbortSignal, background = false): Promise<void> {
-  return raceTimeout(clock, ms, undefined, signal, background);
+export function sleep(
+  clock: Clock,
+  ms: number,
+  signal?: AbortSignal,
+  isBackgroundTimer = false,
+): Promise<void> {
+  return raceTimeout(clock, ms, undefined, signal, isBackgroundTimer);
 }
 
 /**
@@ -105,7 +110,7 @@ export function raceTimeout<T>(
   ms: number,
   promise: Promise<T> | undefined,
   signal: AbortSignal | undefined,
-  background = false,
+  isBackgroundTimer = false,
 ): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const withCleanup =
@@ -115,7 +120,7 @@ export function raceTimeout<T>(
         unsubscribe();
         settle(value);
       };
-    const setTimer = background ? backgroundTimer : foregroundTimer;
+    const setTimer = isBackgroundTimer ? backgroundTimer : foregroundTimer;
     const timer = setTimer(clock, () => withCleanup(resolve)(undefined), ms);
     const abort = () => withCleanup(reject)(signal?.reason);
     const unsubscribe = onAbort(signal, abort);
@@ -126,8 +131,8 @@ export function raceTimeout<T>(
 
 /** A random number in [0, 1) for jitter. */
 export function randomFraction(clock: Clock): number {
-  const [high = 0, low = 0] = clock.randomBytes(2);
-  return (high * 256 + low) / 65_536;
+  const [highByte = 0, lowByte = 0] = clock.randomBytes(2);
+  return (highByte * 256 + lowByte) / 65_536;
 }
 
 /**
@@ -162,7 +167,7 @@ export function minusDrift(ms: number): number {
  * the request was sent. That's safe because the server read its clock after that point, so the lease really expires
  * later. As in Redlock: validity = TTL − elapsed − drift.
  */
-export function reliableMs(remainingMs: number): number {
+export function leaseValidityMs(remainingMs: number): number {
   return minusDrift(remainingMs) - ROUNDING_MS;
 }
 
@@ -176,9 +181,9 @@ export function msUntil(clock: Clock, deadline: Deadline): number {
 }
 
 const TRIES_PER_LEASE = 3;
-const ROUND_TRIP_MS = 500;
+const ASSUMED_ROUND_TRIP_MS = 500;
 
 /** Per-request timeout: a third of the lease, but at least one round trip if the lease is long enough. */
-export function tryTimeoutMs(leaseMs: number): number {
-  return Math.max(leaseMs / TRIES_PER_LEASE, Math.min(leaseMs, ROUND_TRIP_MS));
+export function requestTimeoutMs(leaseMs: number): number {
+  return Math.max(leaseMs / TRIES_PER_LEASE, Math.min(leaseMs, ASSUMED_ROUND_TRIP_MS));
 }

@@ -2,7 +2,7 @@ import {
   CLIENT_OPTIONS,
   type ClientOptions,
   connectToStore,
-  createContext,
+  createClientContext,
   type LocksOptions,
 } from "./calls/context.ts";
 import { latchChannel } from "./commands/channels.ts";
@@ -154,11 +154,11 @@ export interface Locks extends Mutexes {
  * ```
  */
 export function createLocks(options: LocksOptions = {}): Locks {
-  return createLocksFor("createLocks", options);
+  return createLocksForApi("createLocks", options);
 }
 
 /** Like `createLocks`, but messages refer to `apiName`, the function or class that the user called. */
-export function createLocksFor(apiName: string, options: LocksOptions): Locks {
+export function createLocksForApi(apiName: string, options: LocksOptions): Locks {
   return buildLocks(connectToStore(apiName, options, lockCommands), options);
 }
 
@@ -174,16 +174,16 @@ const CONNECTION_KEYS = [
 ];
 
 function buildLocks(connection: Connection, options: ClientOptions): Locks {
-  const context = createContext(connection, options);
+  const context = createClientContext(connection, options);
   const { clock, subscribe } = context;
   connection.revocable?.(() => {
     for (const lease of context.current.manager.ownLeases()) lease.revoke({ isClosing: false });
   });
-  connection.closable?.((keepRunning) => {
+  connection.closable?.((keepRunningLeases) => {
     const { manager } = context.current;
     for (const lease of manager.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
-      if (lease.followers.size === 0 && !(keepRunning && lease.openWork > 0))
+      if (lease.followers.size === 0 && !(keepRunningLeases && lease.openWork > 0))
         lease.revoke({ isClosing: true });
     }
     return manager.ownLeases().map(({ terms }) => terms.claim);
@@ -209,8 +209,8 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
     },
     async acquireAll(names, input) {
       const sortedNames = checkNames(names);
-      return context.closing.run(parseOptions(input, context.defaults, false), (options) =>
-        context.releases.after(sortedNames, options.signal, () =>
+      return context.closeController.run(parseOptions(input, context.defaults, false), (options) =>
+        context.backgroundReleases.after(sortedNames, options.signal, () =>
           acquireAll(context.current, sortedNames, options),
         ),
       );
@@ -218,7 +218,7 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
     transaction: (locks, reads, fn, input) => transaction(context, locks, reads, fn, input),
     async inspect(name) {
       checkName(name);
-      const reply = await context.releases.after([name], undefined, () =>
+      const reply = await context.backgroundReleases.after([name], undefined, () =>
         context.commands.inspect(name, INSPECT_LIMIT, {}),
       );
       return toInspection(name, reply, clock.wall());
@@ -228,14 +228,14 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
       checkName(name);
       const { fence } = checkKnown(options, ["fence"], "forceRelease option");
       if (fence !== undefined) checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
-      return context.releases.after([name], undefined, () =>
+      return context.backgroundReleases.after([name], undefined, () =>
         context.commands.forceRelease(name, randomToken(clock), {}, fence?.toString()),
       );
     },
     adopt(json, options) {
       // Reject `renew` after `close()`, because nothing would stop the renewal. A closed client can still adopt a lease
       // without `renew`, so that in-flight requests can finish.
-      if (options?.renew) context.closing.check();
+      if (options?.renew) context.closeController.check();
       return adopt(context.current.manager, json, options);
     },
   };

@@ -108,7 +108,7 @@ export type EventListener = (event: LockEvent) => unknown;
 /** @internal Undefined without a listener, so `emit?.({ … })` skips creating the event. */
 export type Emit = ((event: LockEvent) => void) | undefined;
 
-export function emitter(listener: EventListener | undefined): Emit {
+export function createEmitter(listener: EventListener | undefined): Emit {
   return listener && ((event) => notify(listener, event));
 }
 

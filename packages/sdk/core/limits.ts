@@ -13,7 +13,7 @@ export const MAX_METADATA_LENGTH = 1024;
 /** In UTF-16 code units. */
 export const MAX_NAME_LENGTH = 512;
 /** Maximum number of locks per lease. */
-export const MAX_NAMES = 100;
+export const MAX_LOCKS_PER_LEASE = 100;
 export const MAX_PERMITS = 1_000_000;
 /** The capacity of a read/write lock. A reader uses 1, and a writer uses all of it. */
 export const READ_WRITE_CAPACITY = 1_000_000_000;
@@ -23,7 +23,7 @@ export const READ_WRITE_CAPACITY = 1_000_000_000;
  */
 export const MODE_CHECK_FENCE = 1;
 export const MAX_LATCH_COUNT = 100_000;
-export const MIN_KEEP_MS = 1000;
+export const MIN_LATCH_KEEP_MS = 1000;
 
 /** Matches valid attempt IDs and owner tokens, whether generated or caller-supplied. */
 export const TOKEN_PATTERN: RegExp = /^[\w.:-]{8,128}$/;
@@ -61,7 +61,7 @@ export const LIMITS: Readonly<Record<LimitName, Range>> = {
   waitMs: { min: 0, max: MAX_WAIT_MS },
   maxWaiters: { min: 1, max: MAX_WAITERS },
   permits: { min: 1, max: MAX_PERMITS },
-  names: { min: 1, max: MAX_NAMES },
+  names: { min: 1, max: MAX_LOCKS_PER_LEASE },
   latchCount: { min: 1, max: MAX_LATCH_COUNT },
-  latchKeepMs: { min: MIN_KEEP_MS, max: DAY_MS },
+  latchKeepMs: { min: MIN_LATCH_KEEP_MS, max: DAY_MS },
 };

@@ -3,7 +3,7 @@ import { isWorkerd } from "./request-scope.ts";
 /** Platforms that differ in how environment variables are set. */
 export type Platform = "workers" | "vercel" | "lambda" | "deno" | "browser" | "next" | "other";
 
-interface Globals {
+interface RuntimeGlobals {
   readonly process?: { readonly env?: object };
   readonly Deno?: unknown;
   readonly document?: unknown;
@@ -11,12 +11,12 @@ interface Globals {
 
 /** False in Deno 1, which Supabase runs with `deno_version = 1`. */
 export function hasProcess(): boolean {
-  return (globalThis as Globals).process !== undefined;
+  return (globalThis as RuntimeGlobals).process !== undefined;
 }
 
 /** Empty in browsers, and in Workers without `nodejs_compat`. */
 export function processEnv(): object {
-  const { process } = globalThis as Globals;
+  const { process } = globalThis as RuntimeGlobals;
   return process?.env ?? {};
 }
 
@@ -57,15 +57,15 @@ function trimInvisible(text: string): string {
   return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
 }
 
-const QUOTES = [`""`, "''", "``", "“”", "„“", "”“", "‘’", "«»"];
+const QUOTE_PAIRS = [`""`, "''", "``", "“”", "„“", "”“", "‘’", "«»"];
 
 function unquote(text: string): string {
-  const isQuoted = text.length > 1 && QUOTES.includes(`${text[0]}${text.at(-1)}`);
+  const isQuoted = text.length > 1 && QUOTE_PAIRS.includes(`${text[0]}${text.at(-1)}`);
   return isQuoted ? trimInvisible(text.slice(1, -1)) : text;
 }
 
 export function detectPlatform(): Platform {
-  const { process, Deno, document } = globalThis as Globals;
+  const { process, Deno, document } = globalThis as RuntimeGlobals;
   if (isWorkerd()) return "workers";
   if (Deno !== undefined) return "deno";
   // Vercel functions also have Lambda's variables, so check Vercel first.

@@ -18,8 +18,8 @@ export function perRequest<T>(create: () => T): () => T {
   }
   let cache: readonly { readonly isCurrent: () => boolean; readonly value: T }[] = [];
   return () => {
-    const current = cache.find(({ isCurrent }) => isCurrent());
-    if (current) return current.value;
+    const currentEntry = cache.find(({ isCurrent }) => isCurrent());
+    if (currentEntry) return currentEntry.value;
     const entry = { isCurrent: createRequestCheck(), value: create() };
     cache = [entry, ...cache.slice(0, MAX_CACHED_REQUESTS - 1)];
     return entry.value;
@@ -51,28 +51,28 @@ function createRequestCheck(): () => boolean {
   };
 }
 
-/** Runs `work` in the captured async context, after the current synchronous code finishes. */
-export type RunInContext = (fn: () => unknown) => void;
+/** Runs `fn` in the captured async context, after the current synchronous code finishes. */
+export type RunInAsyncContext = (fn: () => unknown) => void;
 
 /**
  * Captures the caller's async context, as seen by `AsyncLocalStorage` and tracing. There's no standard API for this
  * yet, but every platform runs a promise callback in the context where `then` was called.
  */
-export function captureContext(): RunInContext {
-  const pending: (() => unknown)[] = [];
-  let wake = () => {};
-  const listen = () => {
+export function captureAsyncContext(): RunInAsyncContext {
+  const pendingCallbacks: (() => unknown)[] = [];
+  let resolveWakeUp = () => {};
+  const awaitNextWakeUp = () => {
     const wakeUp = new Promise<void>((resolve) => {
-      wake = resolve;
+      resolveWakeUp = resolve;
     });
     void wakeUp.then(() => {
-      listen();
-      for (const fn of pending.splice(0)) fn();
+      awaitNextWakeUp();
+      for (const fn of pendingCallbacks.splice(0)) fn();
     });
   };
-  listen();
+  awaitNextWakeUp();
   return (fn) => {
-    pending.push(fn);
-    wake();
+    pendingCallbacks.push(fn);
+    resolveWakeUp();
   };
 }

@@ -5,22 +5,22 @@ export interface CountingClock extends Clock {
 }
 
 export function countingClock(): CountingClock {
-  const pending = new Set<unknown>();
+  const pendingTimers = new Set<unknown>();
   return {
     ...systemClock,
     get pending() {
-      return pending.size;
+      return pendingTimers.size;
     },
     setTimeout: (fn, ms) => {
       const handle = systemClock.setTimeout(() => {
-        pending.delete(handle);
+        pendingTimers.delete(handle);
         fn();
       }, ms);
-      pending.add(handle);
+      pendingTimers.add(handle);
       return handle;
     },
     clearTimeout: (handle) => {
-      pending.delete(handle);
+      pendingTimers.delete(handle);
       systemClock.clearTimeout(handle);
     },
   };

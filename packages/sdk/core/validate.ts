@@ -9,11 +9,11 @@ export function checkObject(value: unknown, label: string): void {
 }
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
-export function checkKnown<T extends object>(value: T, known: readonly string[], what: string): T {
-  checkObject(value, what);
+export function checkKnown<T extends object>(value: T, knownKeys: readonly string[], label: string): T {
+  checkObject(value, label);
   for (const key of Object.keys(value))
-    if (!known.includes(key))
-      throw invalid(`unknown ${what} ${JSON.stringify(key)}; valid: ${known.join(", ")}.`);
+    if (!knownKeys.includes(key))
+      throw invalid(`unknown ${label} ${JSON.stringify(key)}; valid: ${knownKeys.join(", ")}.`);
   return value;
 }
 

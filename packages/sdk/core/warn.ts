@@ -1,8 +1,8 @@
-const warned = /* @__PURE__ */ new Set<string>();
+const loggedWarnings = /* @__PURE__ */ new Set<string>();
 
 /** Warns once per isolate, because many Workers create a client per request. */
 export function warnOnce(message: string): void {
-  if (warned.has(message)) return;
-  warned.add(message);
+  if (loggedWarnings.has(message)) return;
+  loggedWarnings.add(message);
   console.warn(`holdfast: ${message}`);
 }

@@ -2,7 +2,9 @@ import { processEnv } from "../core/platform.ts";
 import { findDatabase, readNamespace } from "../core/store/env-vars.ts";
 import type { Store } from "../core/store/store.ts";
 
-let cached: { readonly env: object; readonly settings: string; readonly store: Store } | undefined;
+let cachedDefaultStore:
+  | { readonly env: object; readonly settings: string; readonly store: Store }
+  | undefined;
 
 /**
  * Reusing the store lets concurrent `isFirst` calls share requests, which matters because a Worker can send only 50.
@@ -11,6 +13,7 @@ export function reuseDefaultStore(newStore: Store, env: object = processEnv()): 
   const database = findDatabase(env);
   if (!database) return newStore;
   const settings = `${database.url} ${database.token} ${readNamespace(env)}`;
-  if (cached?.env !== env || cached.settings !== settings) cached = { env, settings, store: newStore };
-  return cached.store;
+  if (cachedDefaultStore?.env !== env || cachedDefaultStore.settings !== settings)
+    cachedDefaultStore = { env, settings, store: newStore };
+  return cachedDefaultStore.store;
 }

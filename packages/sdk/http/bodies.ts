@@ -1,13 +1,13 @@
 import { sleep, systemClock } from "../core/clock.ts";
 
-export { readUpTo } from "../runs/results/read-response.ts";
+export { readBodyUpTo } from "../runs/results/read-response.ts";
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
 const STREAMING_CONTENT_TYPE =
   /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
-export function isStream({ headers }: Pick<Response, "headers">): boolean {
+export function isStreamingResponse({ headers }: Pick<Response, "headers">): boolean {
   // Hono's streamText and streamSSE set this header to chunked.
   return STREAMING_CONTENT_TYPE.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");
 }
@@ -24,8 +24,8 @@ export async function drainBody(
   if (lostSignal.aborted) return cancel();
   lostSignal.addEventListener("abort", cancel, { once: true });
   try {
-    for (let chunks = 1; !(await reader.read()).done; chunks++)
-      if (chunks % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
+    for (let chunkCount = 1; !(await reader.read()).done; chunkCount++)
+      if (chunkCount % CHUNKS_BETWEEN_PAUSES === 0) await sleep(systemClock, 0);
   } catch {
     // An error also ends the body.
   }

@@ -1,5 +1,5 @@
 import type { OnceRun } from "../once/outcome.ts";
-import { type Remember, shouldReleaseKey } from "./remember.ts";
+import { type ShouldStoreResponse, shouldReleaseKey } from "./remember.ts";
 import type { IdempotentRun } from "./run.ts";
 
 export interface Claim {
@@ -11,7 +11,7 @@ export interface Claim {
   /** The `once` key. */
   readonly name: string;
   /** The `remember` functions of this wrapper and its outer wrappers. */
-  readonly rememberFns: readonly Remember[];
+  readonly rememberFns: readonly ShouldStoreResponse[];
   readonly outer: GrantedClaim | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface GrantedClaim extends Claim {
   /** Whether a separately wrapped handler, one that doesn't enclose this one, has also run for this request. */
   readonly hasSibling: boolean;
   /** The `remember` functions of inner wrappers that deferred to this one. */
-  readonly joined: Remember[];
+  readonly joined: ShouldStoreResponse[];
   /** Set if an inner wrapper took over. */
   isSuperseded?: true;
   /** Set if no response can release the key. */
@@ -32,7 +32,9 @@ export interface GrantedClaim extends Claim {
   keyState?: "used" | "reusable";
 }
 
-export function combineRememberFns(rememberFns: readonly Remember[]): { readonly remember: Remember } {
+export function combineRememberFns(rememberFns: readonly ShouldStoreResponse[]): {
+  readonly remember: ShouldStoreResponse;
+} {
   return {
     remember: (response) => rememberFns.some((remember) => !shouldReleaseKey(response, { remember })),
   };

@@ -1,11 +1,11 @@
 import { HoldfastError, invalid } from "../core/errors.ts";
 import { isCorrectableStatus } from "../runs/results/response-rule.ts";
 import { combineRememberFns, type GrantedClaim } from "./claim.ts";
-import { isCorrectable } from "./key-reuse.ts";
+import { allowsCorrectedRequest } from "./key-reuse.ts";
 import { claimChain } from "./nesting.ts";
 import { allowsRerunIfInterrupted, type StoredOutcome } from "./remember.ts";
 import {
-  INTERRUPTED,
+  INTERRUPTED_RESPONSE,
   type ResponseToStore,
   type StoredResponse,
   withheldResponse,
@@ -17,13 +17,13 @@ import {
 export function commit(claim: GrantedClaim): void {
   // A request keeps exposing its latest wrapper's run, so `claim` may belong to an inner wrapper that has already
   // responded. In that case, outer code made this call, so commit the nearest outer run that hasn't ended.
-  const activeOuter = claimChain(claim.outer).find(({ keyState }) => !keyState);
-  if (activeOuter && (claim.keyState || claim.hasResponded())) commit(activeOuter);
-  else checkCommit(claim);
+  const activeOuterClaim = claimChain(claim.outer).find(({ keyState }) => !keyState);
+  if (activeOuterClaim && (claim.keyState || claim.hasResponded())) commit(activeOuterClaim);
+  else assertCanCommit(claim);
   claim.isCommitted = true;
 }
 
-function checkCommit(claim: GrantedClaim): void {
+function assertCanCommit(claim: GrantedClaim): void {
   // The key can't be protected if another wrapped handler ran for this request. On a retry, that handler's wrapper may
   // replay its response, and this wrapper would then look for its key under a different name.
   if (claim.hasSibling)
@@ -60,10 +60,10 @@ export function settleClaim(
   outcome: StoredOutcome,
   fingerprint: string,
 ): StoredResponse | undefined {
-  const toStore = resolveOutcome(claim, outcome);
-  const stored = toStore && toStoredResponse(toStore, claim, fingerprint);
-  claim.keyState = stored && !isCorrectable(stored) ? "used" : "reusable";
-  return stored;
+  const responseToStore = resolveOutcome(claim, outcome);
+  const storedResponse = responseToStore && toStoredResponse(responseToStore, claim, fingerprint);
+  claim.keyState = storedResponse && !allowsCorrectedRequest(storedResponse) ? "used" : "reusable";
+  return storedResponse;
 }
 
 function resolveOutcome(
@@ -72,7 +72,7 @@ function resolveOutcome(
 ): StoredOutcome {
   if (!isCommitted) return isSuperseded ? undefined : outcome;
   // An interrupted run is committed only by `join`, to report the crash.
-  if (!outcome || run.interrupted) return INTERRUPTED;
+  if (!outcome || run.interrupted) return INTERRUPTED_RESPONSE;
   return isSuperseded ? withheldResponse(outcome) : outcome;
 }
 

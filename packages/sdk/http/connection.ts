@@ -29,7 +29,7 @@ export interface ConnectionOptions<Args extends readonly unknown[]> {
   readonly waitUntil?: WaitUntil;
 }
 
-export interface Platform {
+export interface PlatformContext {
   readonly env?: object | undefined;
   readonly waitUntil?: WaitUntil | undefined;
 }
@@ -50,8 +50,8 @@ interface ClientOptions {
 export function createClientResolver<Args extends readonly unknown[], T>(
   apiName: string,
   options: ConnectionOptions<Args>,
-  create: (apiName: string, options: ClientOptions) => T,
-): (args: Args, platform: Platform) => T {
+  createClient: (apiName: string, options: ClientOptions) => T,
+): (args: Args, platform: PlatformContext) => T {
   const { store, env, namespace, waitUntil } = options;
   const commonOptions = { ...(namespace !== undefined && { namespace }), ...(waitUntil && { waitUntil }) };
   const sharedClients = new WeakMap<object, T>();
@@ -62,22 +62,23 @@ export function createClientResolver<Args extends readonly unknown[], T>(
   if (typeof store !== "function" && "store" in options)
     sharedClients.set(
       checkStore(apiName, store),
-      create(apiName, { store: store as Store, ...commonOptions }),
+      createClient(apiName, { store: store as Store, ...commonOptions }),
     );
 
-  function resolveStoreOptions(args: Args, platform: Platform): Pick<ClientOptions, "store" | "env"> {
+  function resolveStoreOptions(args: Args, platform: PlatformContext): Pick<ClientOptions, "store" | "env"> {
     if (store !== undefined)
       return { store: checkStore(apiName, typeof store === "function" ? store(...args) : store) };
-    const variables: object | undefined = typeof env === "function" ? env(...args) : (env ?? platform.env);
-    return variables === undefined ? {} : { env: variables };
+    const envVariables: object | undefined = typeof env === "function" ? env(...args) : (env ?? platform.env);
+    return envVariables === undefined ? {} : { env: envVariables };
   }
 
   return (args, platform) => {
     const storeOptions = resolveStoreOptions(args, platform);
     if (platform.waitUntil)
-      return create(apiName, { ...storeOptions, waitUntil: platform.waitUntil, ...commonOptions });
+      return createClient(apiName, { ...storeOptions, waitUntil: platform.waitUntil, ...commonOptions });
     const cacheKey = storeOptions.store ?? storeOptions.env ?? options;
-    const client = sharedClients.get(cacheKey) ?? create(apiName, { ...storeOptions, ...commonOptions });
+    const client =
+      sharedClients.get(cacheKey) ?? createClient(apiName, { ...storeOptions, ...commonOptions });
     sharedClients.set(cacheKey, client);
     return client;
   };

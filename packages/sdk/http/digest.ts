@@ -4,8 +4,8 @@ import type { Bytes } from "./bodies.ts";
 /** Returns a hex SHA-256 of the parts. Part boundaries affect the hash. */
 export async function digest(parts: readonly unknown[], bytes?: Bytes): Promise<string> {
   const encodedParts = new TextEncoder().encode(JSON.stringify(parts));
-  const combined = new Uint8Array(encodedParts.length + (bytes?.length ?? 0));
-  combined.set(encodedParts);
-  if (bytes) combined.set(bytes, encodedParts.length);
-  return sha256(combined);
+  const combinedBytes = new Uint8Array(encodedParts.length + (bytes?.length ?? 0));
+  combinedBytes.set(encodedParts);
+  if (bytes) combinedBytes.set(bytes, encodedParts.length);
+  return sha256(combinedBytes);
 }

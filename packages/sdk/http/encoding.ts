@@ -24,10 +24,12 @@ const ZLIB_METHODS: Partial<Record<string, string>> = {
  */
 export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
   try {
-    const method = ZLIB_METHODS[encoding];
-    if (method) return nodeZlib()?.[method]?.(bytes);
-    const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(encoding as "gzip"));
-    return new Uint8Array(await new Response(decompressed).arrayBuffer());
+    const zlibMethod = ZLIB_METHODS[encoding];
+    if (zlibMethod) return nodeZlib()?.[zlibMethod]?.(bytes);
+    const decompressedStream = new Blob([bytes])
+      .stream()
+      .pipeThrough(new DecompressionStream(encoding as "gzip"));
+    return new Uint8Array(await new Response(decompressedStream).arrayBuffer());
   } catch {
     return undefined;
   }

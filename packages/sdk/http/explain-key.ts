@@ -4,10 +4,10 @@ import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult } from "../runs/results/result.ts";
 import { Problem } from "./problem.ts";
 import { mayBeRequestKey, type ResponseSummary, summarizeResponse } from "./response-summary.ts";
-import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
+import { replayResponse, type StoredResponse, TOO_LARGE_RESPONSE } from "./stored-response.ts";
 
 // Describes a key for the CLI and dashboard. The key's `once` state isn't enough, because `once` reports success as
-// soon as anything is stored, even an interruption marker. So this module also calls `replay` to see what a retry would
+// soon as anything is stored, even an interruption marker. So this module also calls `replayResponse` to see what a retry would
 // get.
 
 export interface ExplainedKey extends KeyReport {
@@ -43,7 +43,7 @@ export async function explainKey(
     let reply = await commands.look(request, options);
     // The lock service includes an outline of the response even if results weren't requested. Databases and legacy
     // versions of the service don't, so in that case, request the full response.
-    if (!request.results && lacksResponse(key, reply.records[0]))
+    if (!request.results && lacksStoredResponse(key, reply.records[0]))
       reply = await commands.look({ ...request, results: true }, options);
     [record] = reply.records;
     return reply;
@@ -54,16 +54,18 @@ export async function explainKey(
   if (report.state === "interrupted" && mayBeRequestKey(key))
     return { ...report, meaning: INTERRUPTED_DESCRIPTION };
   if (report.state !== "remembered") return explanation;
-  const isResultDropped = lacksResponse(key, record) && !record.remembered;
-  const summary = isResultDropped ? TOO_LARGE : summarizeResponse(key, record.result);
+  const isResultDropped = lacksStoredResponse(key, record) && !record.remembered;
+  const summary = isResultDropped ? TOO_LARGE_RESPONSE : summarizeResponse(key, record.result);
   return {
     ...explanation,
     ...(summary && (await explainRetry(summary))),
-    ...(report.result && { readable: await makeReadable(report.result, record.once?.resultTypes, summary) }),
+    ...(report.result && {
+      readable: await toReadableResult(report.result, record.once?.resultTypes, summary),
+    }),
   };
 }
 
-function lacksResponse(key: string, record: TaskRecord | null | undefined): boolean {
+function lacksStoredResponse(key: string, record: TaskRecord | null | undefined): boolean {
   return mayBeRequestKey(key) && record?.state === "succeeded" && record.result === null;
 }
 
@@ -86,21 +88,21 @@ async function explainRetry(
 
 /** Omits `Accept-Encoding` so a compressed body is decompressed. */
 function replayDecompressed(stored: StoredResponse): Promise<Response> {
-  return replay(stored, { headers: new Headers() });
+  return replayResponse(stored, { headers: new Headers() });
 }
 
 const REDACTED_MESSAGE =
   "To see this response's body and headers, your API key also needs locks:acquire or locks:admin.";
 
-async function makeReadable(
+async function toReadableResult(
   json: string,
-  types: string | undefined,
+  resultTypes: string | undefined,
   summary: ResponseSummary | undefined,
 ): Promise<ReadableResult> {
   try {
     const { status, headers, redacted } = JSON.parse(json);
     if (summary && redacted) return { text: REDACTED_MESSAGE };
-    const result = decodeResult(json, types);
+    const result = decodeResult(json, resultTypes);
     const response = summary ? await replayDecompressed(result as StoredResponse) : result;
     if (!isResponse(response) || response.body === null) return { text: json };
     const body = new TextDecoder("utf-8", { fatal: true }).decode(await response.arrayBuffer());

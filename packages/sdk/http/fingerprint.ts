@@ -15,21 +15,26 @@ export async function fingerprintsOf(
   { bytes, fields }: RequestBody,
 ): Promise<Fingerprints> {
   const { pathname, search } = new URL(request.url);
-  const target = [request.method, pathname + search];
-  const values = headers.map((name) => request.headers.get(name));
-  const hashBytes = (headerValues: HeaderValues) => digest([...target, ...headerValues], bytes);
+  const methodAndPath = [request.method, pathname + search];
+  const rawHeaderValues = headers.map((name) => request.headers.get(name));
+  const hashBytes = (headerValues: HeaderValues) => digest([...methodAndPath, ...headerValues], bytes);
   // Each form submission uses a different boundary, in both the body and the content type.
   const hashFields = (headerValues: HeaderValues) =>
-    digest([...target, ...headerValues.map(withoutBoundary), fields]);
-  const hash = fields ? hashFields : hashBytes;
+    digest([...methodAndPath, ...headerValues.map(withoutBoundary), fields]);
+  const computeHash = fields ? hashFields : hashBytes;
 
-  const exact = await hash(values);
-  const normalized = values.map((value, i) =>
+  const exactHash = await computeHash(rawHeaderValues);
+  const normalizedValues = rawHeaderValues.map((value, i) =>
     value && headers[i] === "content-type" ? normalizeContentType(value) : value,
   );
-  const canonical = normalized.every((value, i) => value === values[i]) ? exact : await hash(normalized);
+  const canonical = normalizedValues.every((value, i) => value === rawHeaderValues[i])
+    ? exactHash
+    : await computeHash(normalizedValues);
   // Legacy: prerelease 1 compared forms by their bytes, and may have stored the response.
-  return { exact: fields && bytes.length > 0 ? [exact, await hashBytes(values)] : [exact], canonical };
+  return {
+    exact: fields && bytes.length > 0 ? [exactHash, await hashBytes(rawHeaderValues)] : [exactHash],
+    canonical,
+  };
 }
 
 type HeaderValues = readonly (string | null)[];

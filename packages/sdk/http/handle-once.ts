@@ -8,24 +8,30 @@ import { type Claim, combineRememberFns, type GrantedClaim, setGrantedClaim } fr
 import { commit, settleClaim, shouldRemember } from "./commit.ts";
 import type { Fingerprints } from "./fingerprint.ts";
 import { findResponseOrReleaseKey } from "./key-reuse.ts";
-import { isLegacyMismatch } from "./legacy.ts";
+import { isLegacyFingerprintMismatch } from "./legacy.ts";
 import { hasSibling } from "./nesting.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseIfDisconnected } from "./problem.ts";
-import { allowsRerunIfInterrupted, type StoredOutcome, type StoreRules } from "./remember.ts";
+import { allowsRerunIfInterrupted, type ResponseStorageRules, type StoredOutcome } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
 import type { IdempotentRun } from "./run.ts";
-import { INTERRUPTED, maxStoredLength, replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
+import {
+  INTERRUPTED_RESPONSE,
+  maxStoredLength,
+  replayResponse,
+  type StoredResponse,
+  TOO_LARGE_RESPONSE,
+} from "./stored-response.ts";
 import { waitBriefly, withTimeout } from "./time-limit.ts";
 
 // Runs a keyed request as a `once` call whose result is the stored response.
 
-export interface Handler {
+export interface RequestHandler {
   readonly request: RequestHead;
   /** If the request has a response before the handler starts, an upstream timeout sent it. */
   hasResponded?(): boolean;
   /** Called at most once, and only if the key is free. */
-  start(run: IdempotentRun, rules: StoreRules, grantedClaim: GrantedClaim): TrackedHandler;
+  start(run: IdempotentRun, rules: ResponseStorageRules, grantedClaim: GrantedClaim): TrackedHandler;
 }
 
 export interface TrackedHandler {
@@ -52,7 +58,7 @@ interface RequestIdentity {
   readonly fingerprints: Fingerprints;
 }
 
-interface Dependencies {
+interface HandleOnceDependencies {
   readonly once: OnceCall;
   readonly background: RunInBackground;
   readonly settings: CheckedOptions;
@@ -67,20 +73,20 @@ const SCOPED_KEY_LENGTH = 32;
 /** @throws Problem to send to the client. */
 export async function handleOnce(
   identity: RequestIdentity,
-  handler: Handler,
-  { once, background, settings }: Dependencies,
+  handler: RequestHandler,
+  { once, background, settings }: HandleOnceDependencies,
 ): Promise<HandleResult> {
   const { claim, hash, fingerprints } = identity;
   // A disconnect cancels a wait, but not a run that has started.
   const waitAbort = combineSignals(handler.request.signal);
-  const started = withResolvers<TrackedHandler>();
+  const handlerStarted = withResolvers<TrackedHandler>();
   let hasReturned = false;
   const hasResponded = () => hasReturned || Boolean(handler.hasResponded?.());
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waitAbort.stop();
     if (run.interrupted && !allowsRerunIfInterrupted(combineRememberFns(claim.rememberFns)))
-      return INTERRUPTED;
+      return INTERRUPTED_RESPONSE;
     // An upstream timeout already responded, so release the key for the client's retry.
     if (hasResponded()) throw new NothingDone("a response was sent before the handler started.");
     const grantedClaim: GrantedClaim = {
@@ -93,34 +99,37 @@ export async function handleOnce(
     const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
     const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(grantedClaim) };
     setGrantedClaim(keyedRun, grantedClaim);
-    const tracked = handler.start(
+    const trackedHandler = handler.start(
       keyedRun,
       { ...settings, remember: (response) => shouldRemember(grantedClaim, response) },
       grantedClaim,
     );
-    started.resolve(tracked);
-    const stored = settleClaim(grantedClaim, await tracked.verdict, fingerprints.canonical);
-    if (!stored) throw new NothingDone("the handler produced no response to store.");
-    return stored;
+    handlerStarted.resolve(trackedHandler);
+    const storedResponse = settleClaim(grantedClaim, await trackedHandler.verdict, fingerprints.canonical);
+    if (!storedResponse) throw new NothingDone("the handler produced no response to store.");
+    return storedResponse;
   }
 
   const outcome = callOnce(once, identity, runHandler, settings, waitAbort.signal).finally(waitAbort.stop);
   // Keep the process alive until the result is stored for retries, because the handler may outlive the response.
   background(outcome, { endsWithCall: true });
 
-  let winner: TrackedHandler | OnceOutcome<StoredResponse>;
+  let handlerOrOutcome: TrackedHandler | OnceOutcome<StoredResponse>;
   try {
-    winner = await Promise.race([started.promise, outcome]);
+    handlerOrOutcome = await Promise.race([handlerStarted.promise, outcome]);
   } catch (error) {
     if (error instanceof NothingDone) return "answered";
     const response = responseIfDisconnected(handler.request, error);
     if (response) return response;
     throw problemFor(error, "in-progress");
   }
-  if (!("verdict" in winner))
-    return replay(winner.resultDropped ? TOO_LARGE : winner.result, handler.request);
-  if (winner.onStored) void outcome.then(winner.onStored, winner.onStored);
-  await awaitResponse(winner, outcome, settings.timeoutMs).finally(() => {
+  if (!("verdict" in handlerOrOutcome))
+    return replayResponse(
+      handlerOrOutcome.resultDropped ? TOO_LARGE_RESPONSE : handlerOrOutcome.result,
+      handler.request,
+    );
+  if (handlerOrOutcome.onStored) void outcome.then(handlerOrOutcome.onStored, handlerOrOutcome.onStored);
+  await awaitResponse(handlerOrOutcome, outcome, settings.timeoutMs).finally(() => {
     hasReturned = true;
   });
   return "answered";
@@ -128,21 +137,21 @@ export async function handleOnce(
 
 /** Resolves when the handler's response can be sent, normally once it's stored. */
 async function awaitResponse(
-  tracked: TrackedHandler,
+  trackedHandler: TrackedHandler,
   outcome: Promise<unknown>,
   timeoutMs: number | undefined,
 ): Promise<void> {
   // `once` gives up before the verdict only if the lease is lost.
   const leaseLost = outcome.catch((error: unknown) => Promise.reject(problemFor(error, "in-progress")));
-  const isStoring = Promise.race([
-    tracked.responseDue.then(() => false),
-    tracked.verdict.then(() => true),
+  const isStoringResponse = Promise.race([
+    trackedHandler.responseDue.then(() => false),
+    trackedHandler.verdict.then(() => true),
     leaseLost,
   ]);
   try {
-    if (await withTimeout(timeoutMs, isStoring)) await waitBriefly(outcome);
+    if (await withTimeout(timeoutMs, isStoringResponse)) await waitBriefly(outcome);
   } catch (error) {
-    tracked.abandon();
+    trackedHandler.abandon();
     throw error;
   }
 }
@@ -162,11 +171,11 @@ async function callOnce(
     signal,
   };
 
-  async function callUnlessReused(): Promise<OnceOutcome<StoredResponse> | undefined> {
+  async function callUnlessKeyReused(): Promise<OnceOutcome<StoredResponse> | undefined> {
     for (const fingerprint of fingerprints.exact) {
       try {
         const outcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
-        if (!isLegacyMismatch(outcome.result, fingerprints)) return outcome;
+        if (!isLegacyFingerprintMismatch(outcome.result, fingerprints)) return outcome;
       } catch (error) {
         if (!hasCode(error, "kind-mismatch")) throw error;
       }
@@ -174,21 +183,21 @@ async function callOnce(
     return undefined;
   }
 
-  const firstTry = await callUnlessReused();
-  if (firstTry) return firstTry;
+  const firstOutcome = await callUnlessKeyReused();
+  if (firstOutcome) return firstOutcome;
   const earlierResponse = await findResponseOrReleaseKey(once, name, fingerprints.canonical, storeOptions);
   if (earlierResponse) return { outcome: "remembered", result: earlierResponse };
   // Try again, because `findResponseOrReleaseKey` may have released the key, either here or for a duplicate request.
-  const secondTry = await callUnlessReused();
-  if (secondTry) return secondTry;
+  const retryOutcome = await callUnlessKeyReused();
+  if (retryOutcome) return retryOutcome;
   throw keyReusedProblem(settings);
 }
 
 function keyReusedProblem({ fingerprintHeaders, compareBody }: CheckedOptions): Problem {
   const comparedParts = ["method", "path", "query", ...fingerprintHeaders, ...(compareBody ? ["body"] : [])];
-  const differences = `${comparedParts.slice(0, -1).join(", ")} or ${comparedParts.at(-1)}`;
+  const comparedPartsText = `${comparedParts.slice(0, -1).join(", ")} or ${comparedParts.at(-1)}`;
   return new Problem(
     "key-reused",
-    `This key was used for a request with a different ${differences}. Use a new key.`,
+    `This key was used for a request with a different ${comparedPartsText}. Use a new key.`,
   );
 }

@@ -1,26 +1,26 @@
-import { createBackground } from "../core/background.ts";
+import { createBackgroundRunner } from "../core/background.ts";
 import { invalid } from "../core/errors.ts";
 import { createOnceFor } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
 import { type GrantedClaim, grantedClaimOf } from "./claim.ts";
-import { createClientResolver, type Platform } from "./connection.ts";
+import { createClientResolver, type PlatformContext } from "./connection.ts";
 import { fingerprintsOf } from "./fingerprint.ts";
-import { type HandleResult, type Handler, handleOnce } from "./handle-once.ts";
+import { type HandleResult, handleOnce, type RequestHandler } from "./handle-once.ts";
 import { callerByAuthorization, checkCaller, checkCustomKey, parseIdempotencyKey } from "./key.ts";
-import { claimChain, deferToOuter, nestedOnceKey, supersede } from "./nesting.ts";
+import { claimChain, deferToOuter, nestedOnceKey, supersedeClaims } from "./nesting.ts";
 import { checkOptions, type IdempotentOptions } from "./options.ts";
 import { Problem } from "./problem.ts";
 import { type BodyLimits, declaresBody, type RequestBody } from "./request.ts";
-import { hashRequest } from "./request-key.ts";
+import { hashCallerAndKey } from "./request-key.ts";
 import { type IdempotentRun, idempotentRun } from "./run.ts";
 
 // Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
 // file identifies a request, and handle-once.ts runs it. Adapters only describe the request and start the handler.
 
-export interface Exchange<Args> extends Handler {
+export interface AdaptedRequest<Args> extends RequestHandler {
   /** The handler's arguments, passed to option callbacks. */
   readonly args: Args;
-  readonly platform: Platform;
+  readonly platform: PlatformContext;
   /** The run this request already belongs to, if the framework has per-request storage for it. */
   readonly enclosingRun?: IdempotentRun | undefined;
   /**
@@ -39,7 +39,7 @@ export interface Exchange<Args> extends Handler {
  *
  * @throws Problem to send to the client.
  */
-export type Guard<Args> = (exchange: Exchange<Args>) => Promise<HandleResult | "unguarded">;
+export type Guard<Args> = (adaptedRequest: AdaptedRequest<Args>) => Promise<HandleResult | "unguarded">;
 
 const SAFE_METHODS = ["GET", "HEAD", "OPTIONS", "TRACE"];
 const METHODS_NEEDING_KEY = ["POST", "PATCH"];
@@ -57,18 +57,18 @@ export function createGuard<Args extends readonly unknown[]>(
   const getOnceClient = createOnceResolver(apiName, options);
   const { required, bodyLimits } = settings;
 
-  async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
+  async function hasBody({ request, readBody }: AdaptedRequest<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
     // In HTTP/2, a body can arrive without a header that announces it. `request.body` isn't enough either, because some
     // servers give preflight requests an empty body.
     return Boolean(request.body) && (await readBody(bodyLimits)).bytes.length > 0;
   }
 
-  async function findKey(exchange: Exchange<Args>): Promise<string | undefined> {
-    const { request, args, argsWithCopy } = exchange;
+  async function findKey(adaptedRequest: AdaptedRequest<Args>): Promise<string | undefined> {
+    const { request, args, argsWithCopy } = adaptedRequest;
     // Safe methods normally need no key. But a `key` function may verify signatures, so it must see every request that
     // has a body.
-    if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
+    if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(adaptedRequest))))
       return undefined;
     if (options.key) {
       const key = checkCustomKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
@@ -84,7 +84,7 @@ export function createGuard<Args extends readonly unknown[]>(
     throw new Problem("key-missing", detail);
   }
 
-  function findOuterClaim({ request, enclosingRun }: Exchange<Args>): GrantedClaim | undefined {
+  function findOuterClaim({ request, enclosingRun }: AdaptedRequest<Args>): GrantedClaim | undefined {
     if (enclosingRun) return grantedClaimOf(enclosingRun);
     const attachedClaim = grantedClaimOf(idempotentRun(request));
     // If this wrapper already ran for this request object, the object is being reused. The earlier run is still
@@ -96,9 +96,9 @@ export function createGuard<Args extends readonly unknown[]>(
    * A nested wrapper inherits the outer key unless its own `key` function returns one. It inherits the outer caller if
    * there's no `scope` and no Authorization header.
    */
-  async function identify(exchange: Exchange<Args>, outer: GrantedClaim | undefined) {
-    const { request, args } = exchange;
-    const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
+  async function identifyKeyAndCaller(adaptedRequest: AdaptedRequest<Args>, outer: GrantedClaim | undefined) {
+    const { request, args } = adaptedRequest;
+    const key = outer && !options.key ? outer.key : ((await findKey(adaptedRequest)) ?? outer?.key);
     if (key === undefined) return undefined;
     const { scope } = options;
     if (scope) return { key, scope, caller: checkCaller(await scope(...args)) };
@@ -107,31 +107,31 @@ export function createGuard<Args extends readonly unknown[]>(
     return { key, scope, caller: callerByAuthorization(request.headers) };
   }
 
-  async function guard(exchange: Exchange<Args>): Promise<HandleResult | "unguarded"> {
-    const { request, args, platform } = exchange;
-    const outer = findOuterClaim(exchange);
-    const identity = await identify(exchange, outer).catch((error: unknown) => {
+  async function guard(adaptedRequest: AdaptedRequest<Args>): Promise<HandleResult | "unguarded"> {
+    const { request, args, platform } = adaptedRequest;
+    const outer = findOuterClaim(adaptedRequest);
+    const identity = await identifyKeyAndCaller(adaptedRequest, outer).catch((error: unknown) => {
       // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
-      supersede(outer);
+      supersedeClaims(outer);
       throw error;
     });
     if (!identity) return "unguarded";
     const { key, scope, caller } = identity;
     if (key === outer?.key && scope === outer.scope && caller === outer.caller)
       return deferToOuter(outer, settings.remember, request);
-    supersede(outer);
-    const hash = await hashRequest(caller, key);
+    supersedeClaims(outer);
+    const hash = await hashCallerAndKey(caller, key);
     const rememberFns = [settings.remember, ...(outer ? [...outer.rememberFns, ...outer.joined] : [])];
     const claim = { ...identity, wrapper: guard, name: nestedOnceKey(hash, key, outer), outer, rememberFns };
-    const body = settings.compareBody ? await exchange.readBody(bodyLimits) : IGNORED_BODY;
+    const body = settings.compareBody ? await adaptedRequest.readBody(bodyLimits) : IGNORED_BODY;
     const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
-    const background = createBackground(apiName, options.waitUntil ?? platform.waitUntil);
+    const background = createBackgroundRunner(apiName, options.waitUntil ?? platform.waitUntil);
     const once = getOnceClient(args, platform);
-    return handleOnce({ claim, hash, fingerprints }, exchange, { once, background, settings });
+    return handleOnce({ claim, hash, fingerprints }, adaptedRequest, { once, background, settings });
   }
 
-  return (exchange) =>
-    guard(exchange).catch((error: unknown) => {
+  return (adaptedRequest) =>
+    guard(adaptedRequest).catch((error: unknown) => {
       throw error instanceof Problem
         ? error.describedBy(settings.documentation, { hasOwnKey: Boolean(options.key) })
         : error;
@@ -141,7 +141,7 @@ export function createGuard<Args extends readonly unknown[]>(
 function createOnceResolver<Args extends readonly unknown[]>(
   apiName: string,
   options: IdempotentOptions<Args>,
-): (args: Args, platform: Platform) => OnceCall {
+): (args: Args, platform: PlatformContext) => OnceCall {
   if (options.store !== undefined || !("once" in options))
     return createClientResolver(apiName, options, createOnceFor);
   const { once } = options;

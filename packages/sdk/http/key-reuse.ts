@@ -24,17 +24,17 @@ export async function findResponseOrReleaseKey(
 ): Promise<MaybeStoredResponse> {
   if (!supportsPeekAndForget(once)) return undefined;
   try {
-    const current = await peekResponse(once, name);
-    if (current?.fingerprint === fingerprint) return current;
-    const superseded = await peekResponse(once, `${name}:${fingerprint}`);
-    if (superseded || !isCorrectable(current)) return superseded;
+    const currentResponse = await peekResponse(once, name);
+    if (currentResponse?.fingerprint === fingerprint) return currentResponse;
+    const supersededResponse = await peekResponse(once, `${name}:${fingerprint}`);
+    if (supersededResponse || !allowsCorrectedRequest(currentResponse)) return supersededResponse;
     // Before releasing the key, save a copy of the current response under the original request's fingerprint, so that
     // request can still be replayed. For example, a client that retries after a 308 starts at the old URL and needs the
     // redirect again.
-    await once(`${name}:${current.fingerprint}`, () => current, options);
+    await once(`${name}:${currentResponse.fingerprint}`, () => currentResponse, options);
     // Keep any response a corrected request stored in the meantime.
-    const isStillCurrent = (stored: MaybeStoredResponse) =>
-      isCorrectable(stored) && stored.fingerprint === current.fingerprint;
+    const isStillCurrent = (storedResponse: MaybeStoredResponse) =>
+      allowsCorrectedRequest(storedResponse) && storedResponse.fingerprint === currentResponse.fingerprint;
     await once.forget(name, { onlyIf: isStillCurrent });
   } catch (error) {
     // The lock service is outdated, or the API key lacks read permission. The key stays used.
@@ -53,12 +53,14 @@ async function peekResponse(once: Once, name: string): Promise<MaybeStoredRespon
   return keyState.state === "remembered" ? keyState.result : undefined;
 }
 
-export function isCorrectable(stored: MaybeStoredResponse): stored is StoredResponse {
+export function allowsCorrectedRequest(
+  storedResponse: MaybeStoredResponse,
+): storedResponse is StoredResponse {
   // The fingerprint is left out when work may have been done. It's also missing from responses stored by legacy builds,
   // which didn't record whether a redirect was thrown.
-  if (stored?.fingerprint === undefined) return false;
-  if (stored.thrown && stored.status < 400) return false;
+  if (storedResponse?.fingerprint === undefined) return false;
+  if (storedResponse.thrown && storedResponse.status < 400) return false;
   // The handler may still be writing a stream.
-  if ("notKept" in stored && stored.notKept === "streamed") return false;
-  return isCorrectableStatus(stored.status);
+  if ("notKept" in storedResponse && storedResponse.notKept === "streamed") return false;
+  return isCorrectableStatus(storedResponse.status);
 }

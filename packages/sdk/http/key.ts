@@ -7,7 +7,7 @@ import { Problem } from "./problem.ts";
 
 // draft-ietf-httpapi-idempotency-key-header §2.1: an Item Structured Header (RFC 9651 §3.3.3) whose value is a String.
 // Items can have parameters, but none is defined.
-const QUOTED_STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
+const QUOTED_KEY_PATTERN = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const MAX_KEY_LENGTH = 255;
 
 /**
@@ -18,7 +18,7 @@ const MAX_KEY_LENGTH = 255;
 export function parseIdempotencyKey(header: string): string {
   const value = header.trim();
   const isQuoted = value.startsWith('"');
-  const key = isQuoted ? QUOTED_STRING.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
+  const key = isQuoted ? QUOTED_KEY_PATTERN.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
   if (key === undefined)
     throw malformedKeyProblem("starts with a double quote but isn't a valid quoted string");
   // Servers join repeated headers with ", ".

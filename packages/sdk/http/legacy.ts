@@ -6,5 +6,7 @@ import type { StoredResponse } from "./stored-response.ts";
 
 type LegacyResponse = StoredResponse & { readonly request?: string };
 
-export const isLegacyMismatch = (stored: LegacyResponse | undefined, fingerprints: Fingerprints): boolean =>
-  stored?.request !== undefined && !fingerprints.exact.includes(stored.request);
+export const isLegacyFingerprintMismatch = (
+  storedResponse: LegacyResponse | undefined,
+  fingerprints: Fingerprints,
+): boolean => storedResponse?.request !== undefined && !fingerprints.exact.includes(storedResponse.request);

@@ -1,10 +1,10 @@
 import { isResponse } from "../runs/results/response-rule.ts";
 import { type Claim, type GrantedClaim, grantedClaimOf } from "./claim.ts";
-import { allowsRerunIfInterrupted, type Remember } from "./remember.ts";
+import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
 import { onceKeyOf } from "./request-key.ts";
 import { idempotentRun } from "./run.ts";
-import { INTERRUPTED, replay } from "./stored-response.ts";
+import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 
 // An app and its route can both be wrapped. Normally the innermost wrapper stores and replays the response, and outer
 // wrappers store nothing. If an outer wrapper replayed the response, the inner wrapper wouldn't run, and its scope may
@@ -17,8 +17,8 @@ export function claimChain(claim: GrantedClaim | undefined): GrantedClaim[] {
   return claim ? [claim, ...claimChain(claim.outer)] : [];
 }
 
-export function supersede(claim: GrantedClaim | undefined): void {
-  for (const entry of claimChain(claim)) entry.isSuperseded = true;
+export function supersedeClaims(claim: GrantedClaim | undefined): void {
+  for (const chainClaim of claimChain(claim)) chainClaim.isSuperseded = true;
 }
 
 /**
@@ -29,13 +29,13 @@ export function supersede(claim: GrantedClaim | undefined): void {
  */
 export async function deferToOuter(
   outer: GrantedClaim,
-  remember: Remember,
+  remember: ShouldStoreResponse,
   request: RequestHead,
 ): Promise<Response | "unguarded"> {
   outer.joined.push(remember);
   if (!outer.run.interrupted || allowsRerunIfInterrupted({ remember })) return "unguarded";
   outer.isCommitted = true;
-  return replay(INTERRUPTED, request);
+  return replayResponse(INTERRUPTED_RESPONSE, request);
 }
 
 /**
@@ -43,8 +43,8 @@ export async function deferToOuter(
  * `scope` functions may use the same string to mean different callers.
  */
 export function nestedOnceKey(hash: string, key: string, outer: GrantedClaim | undefined): string {
-  const depth = claimChain(outer).filter((entry) => entry.key === key).length;
-  return onceKeyOf(hash, depth);
+  const nestingDepth = claimChain(outer).filter((chainClaim) => chainClaim.key === key).length;
+  return onceKeyOf(hash, nestingDepth);
 }
 
 /**
@@ -70,7 +70,7 @@ function responseIdentity(response: unknown): object {
 }
 
 /** @param response - What the wrapper returns or throws for a keyed request. */
-export function recordResponse(response: unknown, wrapper: object, request: RequestHead): void {
+export function recordResponseOrigin(response: unknown, wrapper: object, request: RequestHead): void {
   responseOrigins.set(responseIdentity(response), { wrapper, request });
 }
 
@@ -89,6 +89,7 @@ export function findInnerRequest(
   const key = headers.get("idempotency-key");
   if (!key || key !== request.headers.get("idempotency-key")) return undefined;
   // Compare only the end of the path, because a mounted app doesn't see the prefix it's mounted under.
-  const isCopy = method === request.method && new URL(request.url).pathname.endsWith(new URL(url).pathname);
-  return isCopy ? "a copy" : "another route";
+  const isSameRoute =
+    method === request.method && new URL(request.url).pathname.endsWith(new URL(url).pathname);
+  return isSameRoute ? "a copy" : "another route";
 }

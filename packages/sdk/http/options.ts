@@ -4,11 +4,11 @@ import { checkFlag, checkKnown, checkWhole } from "../core/validate.ts";
 import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
 import { checkFunction } from "../runs/validate.ts";
 import type { ConnectionOptions } from "./connection.ts";
-import { isFinal, type StoreRules } from "./remember.ts";
+import { isFinal, type ResponseStorageRules } from "./remember.ts";
 import type { BodyLimits } from "./request.ts";
 import { checkTimeout } from "./time-limit.ts";
 
-type OwnKey = string | number | null | undefined;
+type CustomKey = string | number | null | undefined;
 type Caller = string | number | null | undefined;
 
 /**
@@ -22,7 +22,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    * throwing fails the request with that error. A key built from a missing value, such as `order:null` or
    * `order:undefined`, also produces a 400. Default: the `Idempotency-Key` header.
    */
-  readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
+  readonly key?: (...args: KeyArgs) => CustomKey | Promise<CustomKey>;
   /**
    * Whether POST and PATCH require a key. With the `key` option, this also covers PUT and DELETE. Requests without a
    * key get a 400, or run unprotected if this is false. GET, HEAD, and OPTIONS don't need one. Default: true.
@@ -106,7 +106,7 @@ export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs exte
   readonly once?: (...args: Args) => OnceCall;
 }
 
-export interface CheckedOptions extends StoreRules {
+export interface CheckedOptions extends ResponseStorageRules {
   readonly required: boolean;
   readonly compareBody: boolean;
   readonly documentation: string | undefined;
@@ -128,7 +128,7 @@ const MAX_REQUEST_BYTES = 104_857_600;
 const MAX_RESPONSE_BYTES = 524_288;
 
 /** How long a handler has to stop after its time limit, while the client waits. */
-const GRACE_MS = 1000;
+const ABORT_GRACE_MS = 1000;
 
 /** @throws HoldfastError `invalid-argument`. */
 export function checkOptions(apiName: string, options: IdempotentOptions<never>): CheckedOptions {
@@ -141,7 +141,7 @@ export function checkOptions(apiName: string, options: IdempotentOptions<never>)
   const { waitMs = 0, keepForMs = 86_400_000, ttlMs = 30_000, lockAtMostForMs = 300_000 } = options;
   checkWhole("maxRequestBytes", maxRequestBytes, 0, MAX_REQUEST_BYTES);
   checkWhole("maxAnswerBytes", maxAnswerBytes, 0, MAX_RESPONSE_BYTES);
-  if (documentation !== undefined && !isLink(documentation))
+  if (documentation !== undefined && !isUrlOrPath(documentation))
     throw invalid(
       'the "documentation" option must be a URL, such as https://example.com/api#retries, or a path.',
     );
@@ -152,7 +152,7 @@ export function checkOptions(apiName: string, options: IdempotentOptions<never>)
     keepForMs,
     ttlMs: Math.min(ttlMs, lockAtMostForMs),
     lockAtMostForMs,
-    graceMs: GRACE_MS,
+    graceMs: ABORT_GRACE_MS,
   };
   // Validate now, because `once` wouldn't reject these durations until the first keyed request.
   parseOnce(apiName, times);
@@ -169,6 +169,6 @@ export function checkOptions(apiName: string, options: IdempotentOptions<never>)
   };
 }
 
-function isLink(text: string): boolean {
+function isUrlOrPath(text: string): boolean {
   return /^(https?:\/\/|\/)[^\s<>"]*$/.test(text) && parseUrl(text, "https://example.com") !== undefined;
 }

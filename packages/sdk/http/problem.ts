@@ -1,7 +1,7 @@
 import { HoldfastError, LockTimeoutError } from "../core/errors.ts";
 import { ClosedError } from "../runs/closing.ts";
 
-const PROBLEMS = {
+const PROBLEM_DEFINITIONS = {
   "key-missing": [400, "Idempotency-Key is missing"],
   "key-malformed": [400, "Idempotency-Key is malformed"],
   "caller-unknown": [401, "The caller is unknown"],
@@ -16,7 +16,7 @@ const PROBLEMS = {
 } as const;
 
 /** Why a request was rejected or its response discarded. */
-export type RefusalCode = keyof typeof PROBLEMS;
+export type RefusalCode = keyof typeof PROBLEM_DEFINITIONS;
 
 /** For routes that don't get their key from the header. */
 const CUSTOM_KEY_TITLES: Partial<Record<RefusalCode, string>> = {
@@ -58,24 +58,24 @@ export class Problem extends Error {
   }
 
   get status() {
-    return PROBLEMS[this.code][0];
+    return PROBLEM_DEFINITIONS[this.code][0];
   }
 
   describedBy(documentation: string | undefined, { hasOwnKey = false } = this.extras): Problem {
-    const links = documentation
+    const documentationLinks = documentation
       ? {
           link: documentation,
           type: documentation.includes("#") ? documentation : `${documentation}#${this.code}`,
         }
       : !hasOwnKey && { link: IETF_DRAFT_URL };
-    return new Problem(this.code, this.message, { ...this.extras, ...links, hasOwnKey });
+    return new Problem(this.code, this.message, { ...this.extras, ...documentationLinks, hasOwnKey });
   }
 
   /** Serializes as `application/problem+json` (RFC 9457). */
   toResponse(): Response {
     const { code, message: detail } = this;
     const { retryAfterS, type, link, hasOwnKey } = this.extras;
-    const [status, defaultTitle] = PROBLEMS[code];
+    const [status, defaultTitle] = PROBLEM_DEFINITIONS[code];
     const title = (hasOwnKey && CUSTOM_KEY_TITLES[code]) || defaultTitle;
     const body = { type: type ?? `urn:holdfast:problem:${code}`, title, status, code, detail };
     const headers = new Headers({

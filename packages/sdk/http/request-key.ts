@@ -3,7 +3,7 @@ import { digest } from "./digest.ts";
 import { parseIdempotencyKey } from "./key.ts";
 
 /** Only the hash is stored, because `caller` may contain a bearer token. */
-export function hashRequest(caller: string | number, key: string): Promise<string> {
+export function hashCallerAndKey(caller: string | number, key: string): Promise<string> {
   return digest([caller, key]);
 }
 
@@ -29,7 +29,7 @@ export async function onceKeyOfRequest(caller: string | number, key: string | nu
   for (const [name, value] of Object.entries({ caller, key }))
     if (typeof value === "string" ? value === "" : !Number.isFinite(value))
       throw invalid(`onceKeyOfRequest needs the ${name} as a number or a non-empty string.`);
-  return onceKeyOf(await hashRequest(caller, String(key)), 0);
+  return onceKeyOf(await hashCallerAndKey(caller, String(key)), 0);
 }
 
 /** The nesting depths to try, since an app, a router, and a route can each have a wrapper. */
@@ -40,15 +40,17 @@ const NESTING_DEPTHS = [0, 1, 2];
  * doesn't show whether `scope` returned a number, whether quotes are part of the key, or whether wrappers are nested.
  */
 export async function possibleOnceKeys(caller: string, key: string): Promise<string[]> {
-  const callers = String(Number(caller)) === caller ? [caller, Number(caller)] : [caller];
-  const keys = [...new Set([key, readAsHeader(key)])];
+  const callerVariants = String(Number(caller)) === caller ? [caller, Number(caller)] : [caller];
+  const keyVariants = [...new Set([key, tryParseKeyHeader(key)])];
   const hashes = await Promise.all(
-    callers.flatMap((callerId) => keys.map((candidateKey) => hashRequest(callerId, candidateKey))),
+    callerVariants.flatMap((callerId) =>
+      keyVariants.map((candidateKey) => hashCallerAndKey(callerId, candidateKey)),
+    ),
   );
   return hashes.flatMap((hash) => NESTING_DEPTHS.map((depth) => onceKeyOf(hash, depth)));
 }
 
-function readAsHeader(key: string): string {
+function tryParseKeyHeader(key: string): string {
   try {
     return parseIdempotencyKey(key);
   } catch {

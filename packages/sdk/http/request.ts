@@ -39,21 +39,21 @@ export async function describeBody(request: RequestHead, bytes: Bytes): Promise<
   if (!isMultipart(request)) return { bytes };
   const headers = { "content-type": request.headers.get("content-type") ?? "" };
   const form = await new Response(bytes, { headers }).formData().catch(() => {});
-  return form ? { bytes, fields: await fieldsOf(form) } : { bytes };
+  return form ? { bytes, fields: await readFormFields(form) } : { bytes };
 }
 
-type Field = readonly [name: string, value: string | FileDigest];
+type FormField = readonly [name: string, value: string | FileDigest];
 type FileDigest = readonly [name: string, type: string, sha256: string];
 
-export async function fieldsOf(form: FormData): Promise<Field[]> {
+export async function readFormFields(form: FormData): Promise<FormField[]> {
   return Promise.all(
-    [...form].map(async ([name, value]): Promise<Field> => {
+    [...form].map(async ([name, value]): Promise<FormField> => {
       if (typeof value === "string") return [name, value];
       return [name, [value.name, value.type, await sha256(new Uint8Array(await value.arrayBuffer()))]];
     }),
   );
 }
 
-export function bodyTooLarge(maxBytes: number): Problem {
+export function bodyTooLargeProblem(maxBytes: number): Problem {
   return new Problem("body-too-large", `The request body must not exceed ${maxBytes} bytes.`);
 }

@@ -23,15 +23,15 @@ export function mayBeRequestKey(key: string): boolean {
  */
 export function summarizeResponse(key: string, result: string | null): ResponseSummary | undefined {
   if (result === null || !mayBeRequestKey(key)) return undefined;
-  const { status, notKept, version, headers, body, redacted } = parseFields(result);
+  const { status, notKept, version, headers, body, redacted } = parseJsonObject(result);
   if (typeof notKept === "string") return { status: Number(status), version, notKept };
   // A result with a `body` field isn't a `StoredResponse`. It's a `Response` that `once` itself stored.
-  const hasContent = Array.isArray(headers) && body === undefined;
-  const isResponse = typeof status === "number" && (hasContent || redacted === true);
+  const hasStoredHeaders = Array.isArray(headers) && body === undefined;
+  const isResponse = typeof status === "number" && (hasStoredHeaders || redacted === true);
   return isResponse ? { status, version, redacted: true } : undefined;
 }
 
-function parseFields(json: string): Record<string, unknown> {
+function parseJsonObject(json: string): Record<string, unknown> {
   try {
     return Object(JSON.parse(json));
   } catch {

@@ -21,7 +21,7 @@ export interface IdempotentRun extends OnceRun {
   commit(): void;
 }
 
-const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
+const runsByRequest = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
 
 /**
  * Returns a request's run, since wrapped handlers don't receive it as an argument. The run provides `commit()`, a
@@ -31,9 +31,9 @@ const runs = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
  * @returns `undefined` if the request has no key.
  */
 export function idempotentRun(request: object): IdempotentRun | undefined {
-  return runs.get(request);
+  return runsByRequest.get(request);
 }
 
-export function setRun(request: object, run: IdempotentRun): void {
-  runs.set(request, run);
+export function setRequestRun(request: object, run: IdempotentRun): void {
+  runsByRequest.set(request, run);
 }

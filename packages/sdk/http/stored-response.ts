@@ -1,6 +1,6 @@
 import { fromBase64, toBase64 } from "../runs/results/bytes.ts";
-import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
-import { type Bytes, isStream } from "./bodies.ts";
+import { headersToStore, readBodyUpTo } from "../runs/results/read-response.ts";
+import { type Bytes, isStreamingResponse } from "./bodies.ts";
 import { acceptsEncoding, decompress } from "./encoding.ts";
 import { Problem } from "./problem.ts";
 import type { RequestHead } from "./request.ts";
@@ -30,11 +30,11 @@ export type StoredResponse = {
 export type ResponseToStore = StoredResponse & { readonly mayHaveWorked?: true };
 
 const MAX_HEADERS_LENGTH = 32_768;
-const MAX_FIELDS_LENGTH = 1024;
+const MAX_OTHER_FIELDS_LENGTH = 1024;
 
 /** Base64 needs four characters for three bytes. */
 export function maxStoredLength(maxAnswerBytes: number): number {
-  return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_FIELDS_LENGTH;
+  return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_OTHER_FIELDS_LENGTH;
 }
 
 export interface StorageOptions {
@@ -54,14 +54,14 @@ export async function readResponse(
   wrapBody = (body: ReadableStream<Bytes>) => body,
 ): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
   const { status } = response;
-  if (isStream(response)) return { stored: { status, notKept: "streamed" }, unread: response };
-  const body = await readUpTo(response.body && wrapBody(response.body), maxAnswerBytes);
-  const tooLarge = { status, notKept: "too-large" } as const;
-  if ("longer" in body) return { stored: tooLarge, unread: new Response(body.longer, response) };
+  if (isStreamingResponse(response)) return { stored: { status, notKept: "streamed" }, unread: response };
+  const body = await readBodyUpTo(response.body && wrapBody(response.body), maxAnswerBytes);
+  const tooLargeResponse = { status, notKept: "too-large" } as const;
+  if ("longer" in body) return { stored: tooLargeResponse, unread: new Response(body.longer, response) };
   // 204 and similar responses must have no body, not even an empty one.
   const unread = new Response(response.body === null ? null : body.whole, response);
   const headers = headersToStore(response).filter(([name, value]) => inheritedHeaders?.get(name) !== value);
-  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH) return { stored: tooLarge, unread };
+  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH) return { stored: tooLargeResponse, unread };
   return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
 
@@ -80,10 +80,10 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
  * Stored if the handler started but its response is unknown. Clients get a 409 on replay. Only legacy builds send the
  * 504.
  */
-export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
+export const INTERRUPTED_RESPONSE: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** Placeholder for a response too large for the lock service. Its status is unknown. */
-export const TOO_LARGE: StoredResponse = { status: 0, notKept: "too-large" };
+export const TOO_LARGE_RESPONSE: StoredResponse = { status: 0, notKept: "too-large" };
 
 /** Stored instead of an inner wrapper's response, which may be meant for only some of this key's callers. */
 export function withheldResponse({ status }: { readonly status: number }): ResponseToStore {
@@ -91,39 +91,39 @@ export function withheldResponse({ status }: { readonly status: number }): Respo
 }
 
 /** @throws Problem 409 if the response was not stored. */
-export async function replay(
-  stored: StoredResponse,
+export async function replayResponse(
+  storedResponse: StoredResponse,
   request: Pick<RequestHead, "headers">,
 ): Promise<Response> {
-  const { version = 1 } = stored as { readonly version?: unknown };
+  const { version = 1 } = storedResponse as { readonly version?: unknown };
   if (version !== 1)
     throw new Problem(
       "answer-not-kept",
       "The request with this key completed, but its response was stored by a newer version of Holdfast and can't be read.",
     );
-  if ("notKept" in stored) {
-    if (stored.notKept === "interrupted")
+  if ("notKept" in storedResponse) {
+    if (storedResponse.notKept === "interrupted")
       throw new Problem(
         "answer-not-kept",
         "The first request with this key was interrupted, so it may or may not have taken effect. It won't be rerun. " +
           "Check whether it took effect, and use a new key if not.",
       );
     // `streamed` is stored when the stream begins, so it doesn't mean the stream finished.
-    if (stored.notKept === "streamed")
+    if (storedResponse.notKept === "streamed")
       throw new Problem(
         "answer-not-kept",
-        `The request with this key got a streamed response with status ${stored.status}, which can't be replayed. ` +
+        `The request with this key got a streamed response with status ${storedResponse.status}, which can't be replayed. ` +
           "The stream may not have finished. Check whether the request took effect.",
       );
-    const reason = stored.notKept === "too-large" ? "was too large to store" : "was not stored";
-    const statusPhrase = stored.status > 0 ? ` with status ${stored.status}` : "";
+    const reason = storedResponse.notKept === "too-large" ? "was too large to store" : "was not stored";
+    const statusPhrase = storedResponse.status > 0 ? ` with status ${storedResponse.status}` : "";
     throw new Problem(
       "answer-not-kept",
       `The request with this key completed${statusPhrase}. The response ${reason}, so it can't be replayed.`,
     );
   }
-  const { status, text, base64 } = stored;
-  const headers = new Headers(stored.headers.map(([name, value]) => [name, value]));
+  const { status, text, base64 } = storedResponse;
+  const headers = new Headers(storedResponse.headers.map(([name, value]) => [name, value]));
   // Legacy builds stored this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
   headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
@@ -132,10 +132,10 @@ export async function replay(
   const encoding = headers.get("content-encoding")?.toLowerCase();
   const needsDecompression =
     encoding !== undefined && !acceptsEncoding(request.headers.get("accept-encoding"), encoding);
-  const decompressed = needsDecompression ? await decompress(bytes, encoding) : undefined;
-  if (decompressed) headers.delete("content-encoding");
+  const decompressedBytes = needsDecompression ? await decompress(bytes, encoding) : undefined;
+  if (decompressedBytes) headers.delete("content-encoding");
   // Use `null` when there are no bytes, because some servers add a content type to an empty body.
-  const body = bytes.length === 0 ? null : (decompressed ?? bytes);
+  const body = bytes.length === 0 ? null : (decompressedBytes ?? bytes);
   if (status < 600) return new Response(body, { status, headers });
   // Node's server allows statuses up to 999, but the constructor rejects them.
   return Object.defineProperty(new Response(body, { headers }), "status", { value: status });

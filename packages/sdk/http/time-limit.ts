@@ -11,15 +11,15 @@ export function checkTimeout(timeoutMs: number | undefined): number | undefined 
 /** @throws Problem 504 after `timeoutMs`. The work keeps running. */
 export async function withTimeout<T>(timeoutMs: number | undefined, promise: Promise<T>): Promise<T> {
   if (timeoutMs === undefined) return promise;
-  const timer = new AbortController();
-  const timeout = sleep(systemClock, timeoutMs, timer.signal).then(() => {
+  const timerAbort = new AbortController();
+  const timeoutPromise = sleep(systemClock, timeoutMs, timerAbort.signal).then(() => {
     const detail = `The request didn't finish within ${timeoutMs} ms. It is still running and may take effect.`;
     throw new Problem("timeout", detail);
   });
   try {
-    return await Promise.race([promise, timeout]);
+    return await Promise.race([promise, timeoutPromise]);
   } finally {
-    timer.abort();
+    timerAbort.abort();
   }
 }
 

@@ -3,7 +3,7 @@ import type { RunOptions } from "../core/store/store.ts";
 import { taskLock } from "../runs/commands/keys.ts";
 import type { CronCommands, ForgetAsk, TaskRecord } from "../runs/commands/task-commands.ts";
 import { TASK_LIMITS } from "../runs/validate.ts";
-import { stateOf } from "./key-state.ts";
+import { keyStateOf } from "./key-state.ts";
 import type { OnceState } from "./outcome.ts";
 
 // Operator actions on keys, shared by the CLI, service, and dashboard.
@@ -42,7 +42,7 @@ export async function inspectKey(
   { withResult = false } = {},
 ): Promise<KeyReport | undefined> {
   const record = await readRecord(commands, key, withResult, {});
-  const state = record ? stateOf(record) : "free";
+  const state = record ? keyStateOf(record) : "free";
   if (!record || state === "free") return undefined;
   const { attempt, startedAt, endedAt, error, once } = record;
   return {
@@ -59,17 +59,17 @@ export async function inspectKey(
   };
 }
 
-export function keyOfLock(name: string): string | undefined {
+export function keyFromLockName(name: string): string | undefined {
   const prefix = taskLock({ once: "" });
   const key = name.slice(prefix.length);
-  return name.startsWith(prefix) && canBeKey(key) ? key : undefined;
+  return name.startsWith(prefix) && hasValidKeyLength(key) ? key : undefined;
 }
 
 export function candidateKeys(name: string): string[] {
-  return [name, keyOfLock(name) ?? ""].filter(canBeKey);
+  return [name, keyFromLockName(name) ?? ""].filter(hasValidKeyLength);
 }
 
-export function canBeKey(text: string): boolean {
+export function hasValidKeyLength(text: string): boolean {
   return text !== "" && text.length <= TASK_LIMITS.keyLength;
 }
 
@@ -96,12 +96,12 @@ export async function forgetKey(
   options: RunOptions,
 ): Promise<ForgetResult> {
   const { once: key, fence } = request;
-  const before = await readRecord(commands, key, false, options);
-  if (!before || before.state === "idle") return "free";
+  const recordBefore = await readRecord(commands, key, false, options);
+  if (!recordBefore || recordBefore.state === "idle") return "free";
   if (await commands.forget?.(request, options)) return "forgotten";
-  const after = await readRecord(commands, key, false, options);
-  const fenceMatches = fence === undefined || after?.once?.fence === fence;
-  return fenceMatches || after?.state === "running" ? "running" : "changed";
+  const recordAfter = await readRecord(commands, key, false, options);
+  const fenceMatches = fence === undefined || recordAfter?.once?.fence === fence;
+  return fenceMatches || recordAfter?.state === "running" ? "running" : "changed";
 }
 
 async function readRecord(

@@ -3,59 +3,70 @@ import { randomToken } from "../core/commands/target.ts";
 import type { Lease } from "../core/index.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined-requests.ts";
-import { type Finish, finishCommand } from "../runs/attempt/record.ts";
+import { createFinishSender, type SendFinish } from "../runs/attempt/record.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";
 import { unknownStateError } from "../runs/attempt/start.ts";
 import type { OwnDatabase, TaskContext } from "../runs/context.ts";
 import type { OnceCommands } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
-import type { TryStart } from "./requests.ts";
+import type { TryStartAttempt } from "./requests.ts";
 
 /**
  * Saves requests by starting an attempt in the request that acquires the lock, and finishing the attempt in the request
  * that releases the lock.
  */
-export function startCombined(
+export function createCombinedStart(
   context: TaskContext,
   database: OwnDatabase,
   commands: OnceCommands,
   plan: OncePlan,
-): TryStart {
+): TryStartAttempt {
   const { clock } = context;
   const { task, lockAtMostForMs, keepForMs, fingerprint } = plan.params;
   const retryOptions = startRetryWindow(clock, plan);
 
-  function combinedFinish(lease: Lease, attempt: number, beganAt: number): Finish {
+  function combinedFinish(lease: Lease, attempt: number, beganAt: number): SendFinish {
     const startInstant = instant(clock);
-    return finishWithRelease(lease, finishCommand(context, plan, lease.fence, 1), (record, ...release) => {
-      const endedAt = beganAt + Math.round(elapsedMs(clock, startInstant));
-      return commands.finishAndRelease({ task, keepForMs, attempt, endedAt, ...record }, ...release);
-    });
+    return finishWithRelease(
+      lease,
+      createFinishSender(context, plan, lease.fence, 1),
+      (record, ...releaseArgs) => {
+        const endedAt = beganAt + Math.round(elapsedMs(clock, startInstant));
+        return commands.finishAndRelease({ task, keepForMs, attempt, endedAt, ...record }, ...releaseArgs);
+      },
+    );
   }
 
   return async (awaitedAttempt) => {
     plan.signal?.throwIfAborted();
-    const call = { task, id: randomToken(clock) };
+    const callIdentity = { task, id: randomToken(clock) };
     const { shareFailure } = plan;
-    const request = { ...call, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt, shareFailure };
-    let holder = { freeInMs: 0, heldForMs: 0 };
-    const { lease, work } = await beginWithAcquire(context, database, plan, {
+    const request = {
+      ...callIdentity,
+      lockAtMostForMs,
+      keepForMs,
+      fingerprint,
+      awaitedAttempt,
+      shareFailure,
+    };
+    let holderTimes = { freeInMs: 0, heldForMs: 0 };
+    const { lease, work: beginReply } = await beginWithAcquire(context, database, plan, {
       retryWindow: retryOptions(),
-      async send(...acquire) {
-        const reply = await commands.acquireAndBegin(request, ...acquire);
-        if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holder = reply.lock;
+      async send(...acquireArgs) {
+        const reply = await commands.acquireAndBegin(request, ...acquireArgs);
+        if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holderTimes = reply.lock;
         return reply;
       },
-      withdrawStart: (options) => commands.withdrawStart(call, options),
+      withdrawStart: (options) => commands.withdrawStart(callIdentity, options),
     });
-    if (work.state !== "began") {
+    if (beginReply.state !== "began") {
       if (lease) await releaseAfterCallback(lease);
-      return work.state === "busy"
-        ? { ...work, freeInMs: holder.freeInMs, heldForMs: holder.heldForMs }
-        : work;
+      return beginReply.state === "busy"
+        ? { ...beginReply, freeInMs: holderTimes.freeInMs, heldForMs: holderTimes.heldForMs }
+        : beginReply;
     }
     if (!lease) throw unknownStateError();
-    const { attempt, interrupted, now } = work;
+    const { attempt, interrupted, now } = beginReply;
     return { state: "began", lease, attempt, interrupted, finish: combinedFinish(lease, attempt, now) };
   };
 }

@@ -1,6 +1,6 @@
-import { cloneOf } from "../runs/results/clone.ts";
+import { cloneAndRetain } from "../runs/results/clone.ts";
 import { BufferedResponse } from "../runs/results/codecs.ts";
-import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
+import { headersToStore, readBodyUpTo } from "../runs/results/read-response.ts";
 
 /**
  * Reads a clone of the response so the caller can still read the original.
@@ -20,14 +20,14 @@ export async function copyResponse(
     throw new Error("it is an event stream");
   if (response.body !== null && typeof response.body.getReader !== "function")
     throw new Error("it is a library's Response, not a native one");
-  const { body } = cloneOf(response);
-  const buffered = await readUpTo(body, maxBytes, signal);
-  if ("whole" in buffered)
+  const { body } = cloneAndRetain(response);
+  const bufferedBody = await readBodyUpTo(body, maxBytes, signal);
+  if ("whole" in bufferedBody)
     return new BufferedResponse(
       { status, statusText, headers: headersToStore(response) },
-      body && buffered.whole,
+      body && bufferedBody.whole,
     );
   // Not awaited, because canceling a clone doesn't settle until the original also ends.
-  buffered.longer.cancel().catch(() => {});
+  bufferedBody.longer.cancel().catch(() => {});
   throw new Error(`it is a Response larger than ${maxBytes} bytes`);
 }

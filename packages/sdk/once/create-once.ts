@@ -1,23 +1,23 @@
 import { invalid } from "../core/errors.ts";
-import { runCall } from "../runs/attempt/call.ts";
-import { combinedDatabase } from "../runs/attempt/combined-requests.ts";
+import { runTaskCall } from "../runs/attempt/call.ts";
+import { findPiggybackDatabase } from "../runs/attempt/combined-requests.ts";
 import type { Closable } from "../runs/closing.ts";
 import {
-  backendContext,
   type CronBackend,
   type CronClientOptions,
+  createBackendContext,
   createStoreContext,
   type StoreContextOptions,
   type TaskContext,
 } from "../runs/context.ts";
 import { callOnce } from "./call.ts";
-import { startCombined } from "./combined-requests.ts";
+import { createCombinedStart } from "./combined-requests.ts";
 import { keyCommands } from "./commands/key-commands.ts";
 import { onceCommands } from "./commands/once-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
 import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
-import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
+import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./separate-requests.ts";
 import { createWaitFactory } from "./wait.ts";
 
 /** Options for `createOnce`. */
@@ -81,13 +81,13 @@ export function createOnceFor(apiName: string, options: CreateOnceOptions): Once
  * @throws HoldfastError `invalid-argument` for invalid options.
  */
 export function createOnceOver(backend: CronBackend, options: CronClientOptions = {}): Once & Closable {
-  return buildOnce(backendContext("createOnceOver", backend, options));
+  return buildOnce(createBackendContext("createOnceOver", backend, options));
 }
 
 function buildOnce(context: TaskContext): Once & Closable {
   const { clock, commands } = context;
   const { createTryStart, requestsPerTry } = chooseRequestStrategy(context);
-  const createWait = createWaitFactory(clock, commands.subscribe, requestsPerTry);
+  const createResultWait = createWaitFactory(clock, commands.subscribe, requestsPerTry);
 
   async function once<T>(
     key: string,
@@ -95,8 +95,8 @@ function buildOnce(context: TaskContext): Once & Closable {
     options: Partial<SkippingOnceOptions<T>> = {},
   ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
-    return runCall(context, parseOnce(key, options), fn, (plan, callback) =>
-      callOnce(context, plan, createTryStart(plan), createWait(plan), callback),
+    return runTaskCall(context, parseOnce(key, options), fn, (plan, callback) =>
+      callOnce(context, plan, createTryStart(plan), createResultWait(plan), callback),
     );
   }
 
@@ -111,12 +111,12 @@ function buildOnce(context: TaskContext): Once & Closable {
 }
 
 function chooseRequestStrategy(context: TaskContext) {
-  const database = combinedDatabase(context);
+  const database = findPiggybackDatabase(context);
   if (!database) {
-    const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
+    const createTryStart = (plan: OncePlan) => createSeparateStart(context, plan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }
   const commands = database.namespace.bind((name) => onceCommands(database.store, name, database.emit));
-  const createTryStart = (plan: OncePlan) => startCombined(context, database, commands, plan);
+  const createTryStart = (plan: OncePlan) => createCombinedStart(context, database, commands, plan);
   return { createTryStart, requestsPerTry: 1 };
 }

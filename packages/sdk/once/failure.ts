@@ -15,7 +15,7 @@ interface FailureDetails {
 
 export function serializeError(error: unknown): string | null {
   try {
-    return JSON.stringify(pickFields(error));
+    return JSON.stringify(pickErrorFields(error));
   } catch {
     // A getter threw.
     return null;
@@ -28,7 +28,7 @@ export function serializeResponse(response: Response, { json, types }: StoredRes
     : JSON.stringify({ response: { json, types } } satisfies FailureDetails);
 }
 
-function pickFields(error: unknown): Record<string, string | number> {
+function pickErrorFields(error: unknown): Record<string, string | number> {
   const fields: Record<string, string | number> = {};
   for (const name of ERROR_FIELDS) {
     const value: unknown = Object(error)[name];
@@ -42,6 +42,6 @@ export function recreateFailure({ error, details: json }: FailedReply): Error | 
   const details = (decodeResult(json) ?? {}) as FailureDetails;
   if (details.response) return decodeResult(details.response.json, details.response.types) as Response;
   const [, name = "Error", message = error] = /^(\w+): (.*)$/s.exec(error) ?? [];
-  const fields = { name, message, ...pickFields(details) };
+  const fields = { name, message, ...pickErrorFields(details) };
   return Object.assign(new Error(fields.message), fields);
 }

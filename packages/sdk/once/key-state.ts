@@ -3,7 +3,7 @@ import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { OnceState } from "./outcome.ts";
 
 /** @throws HoldfastError `refused` if a newer version wrote the record. */
-export function stateOf({ state, error }: TaskRecord): OnceState["state"] {
+export function keyStateOf({ state, error }: TaskRecord): OnceState["state"] {
   switch (state) {
     case "succeeded":
       return "remembered";

@@ -1,23 +1,23 @@
 /**
  * Matches the text that a template literal produces for a missing header or field, unless it's part of a longer word.
  */
-const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
+const MISSING_VALUE_PATTERN = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
 
 /**
- * A quick check for these strings usually avoids compiling `MISSING_VALUE`, which takes milliseconds of a Worker's CPU
+ * A quick check for these strings usually avoids compiling `MISSING_VALUE_PATTERN`, which takes milliseconds of a Worker's CPU
  * time.
  */
-const MARKERS = ["null", "undefined", "NaN", "[object "];
+const MISSING_VALUE_MARKERS = ["null", "undefined", "NaN", "[object "];
 
-const EMAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
+const EMAIL_PATTERN = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
 
 /**
  * Returns the words, such as `undefined`, that suggest a key or scope was built from a missing value. No other part of
  * the text is returned.
  */
 export function findMissingValues(text: string): string[] {
-  if (!MARKERS.some((marker) => text.includes(marker))) return [];
-  const matches = text.replace(EMAIL_ADDRESS, maskNullSurname).match(MISSING_VALUE) ?? [];
+  if (!MISSING_VALUE_MARKERS.some((marker) => text.includes(marker))) return [];
+  const matches = text.replace(EMAIL_PATTERN, maskNullSurname).match(MISSING_VALUE_PATTERN) ?? [];
   return matches.map((match) => match.replace(/ \w+/, " …"));
 }
 

@@ -8,10 +8,10 @@ import { toThrownResponse } from "../runs/results/thrown-success.ts";
 import { checkFunction } from "../runs/validate.ts";
 import type { SucceededReply } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
-import { stateOf } from "./key-state.ts";
+import { keyStateOf } from "./key-state.ts";
 import { checkKey } from "./options.ts";
 import type { OnceState } from "./outcome.ts";
-import { decode } from "./stored-result.ts";
+import { decodeOnceResult } from "./stored-result.ts";
 
 /** Options for `once.forget`. */
 export interface ForgetOptions<T = unknown> {
@@ -39,14 +39,14 @@ export async function forget<T>(
   if (!onlyIf) return withKeyInErrors(key, commands.forget(params, {}));
 
   const record = await readRecord(context, key);
-  const current = toOnceState<T>(record);
-  if (!record || current.state !== "remembered") return current.state !== "running";
-  if (current.thrown || current.resultDropped !== undefined) return false;
-  const matches: unknown = onlyIf(current.result);
+  const currentState = toOnceState<T>(record);
+  if (!record || currentState.state !== "remembered") return currentState.state !== "running";
+  if (currentState.thrown || currentState.resultDropped !== undefined) return false;
+  const shouldForget: unknown = onlyIf(currentState.result);
   // A promise is truthy, so it would clear every result.
-  if (matches instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
-  if (!matches) return false;
-  return withKeyInErrors(key, commands.forget({ ...params, fence: detailsOf(record).fence }, {}));
+  if (shouldForget instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
+  if (!shouldForget) return false;
+  return withKeyInErrors(key, commands.forget({ ...params, fence: requireOnceDetails(record).fence }, {}));
 }
 
 async function readRecord({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
@@ -59,16 +59,16 @@ async function readRecord({ commands }: TaskContext, key: string): Promise<TaskR
 
 function toOnceState<T>(record: TaskRecord | null): OnceState<T> {
   if (record === null) return { state: "free" };
-  const state = stateOf(record);
+  const state = keyStateOf(record);
   if (state === "failed")
     return { state, error: recreateFailure({ state, error: record.error ?? "", details: record.result }) };
   if (state !== "remembered") return { state };
-  const decoded = decode<T>(asSucceeded(record, detailsOf(record)));
-  if (!("thrown" in decoded)) return { state, ...decoded };
-  return { state, result: undefined as T, thrown: toThrownResponse(decoded.thrown) };
+  const decodedResult = decodeOnceResult<T>(toSucceededReply(record, requireOnceDetails(record)));
+  if (!("thrown" in decodedResult)) return { state, ...decodedResult };
+  return { state, result: undefined as T, thrown: toThrownResponse(decodedResult.thrown) };
 }
 
-export function asSucceeded(
+export function toSucceededReply(
   { result, remembered }: TaskRecord,
   { resultTypes }: OnceDetails,
 ): SucceededReply {
@@ -76,7 +76,7 @@ export function asSucceeded(
 }
 
 /** Throws if a legacy service omitted the details. Decoding without them would turn a `Date` into a string. */
-function detailsOf({ once }: TaskRecord): OnceDetails {
+function requireOnceDetails({ once }: TaskRecord): OnceDetails {
   if (once) return once;
   throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");
 }

@@ -1,7 +1,7 @@
 import {
   isResponse,
   isUnsuccessfulResponse,
-  type Remember,
+  type ShouldStoreResponse,
   shouldReleaseKey,
 } from "../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../runs/results/thrown-success.ts";
@@ -10,7 +10,10 @@ import { asThrownSuccess } from "../runs/results/thrown-success.ts";
 // understands that state and runs the function again.
 
 /** Whether the function returned a response that lets the next call run again. */
-export function isFailedResponse(value: unknown, remember: Remember | undefined): value is Response {
+export function isFailedResponse(
+  value: unknown,
+  remember: ShouldStoreResponse | undefined,
+): value is Response {
   return remember
     ? isResponse(value) && shouldReleaseKey(value, { remember })
     : isUnsuccessfulResponse(value);
@@ -30,9 +33,13 @@ export class FailedThrow extends Error {
   }
 }
 
-export function classifyThrown(thrown: unknown, remember: Remember | undefined): unknown {
-  const stored = remember && asThrownSuccess(thrown)?.stored;
-  if (!stored) return thrown;
-  const head = isResponse(thrown) ? thrown : { status: stored.status, headers: new Headers() };
-  return shouldReleaseKey(head, { remember }) ? new FailedThrow(thrown, stored.status) : thrown;
+export function classifyThrown(thrownValue: unknown, remember: ShouldStoreResponse | undefined): unknown {
+  const storedThrow = remember && asThrownSuccess(thrownValue)?.stored;
+  if (!storedThrow) return thrownValue;
+  const responseHead = isResponse(thrownValue)
+    ? thrownValue
+    : { status: storedThrow.status, headers: new Headers() };
+  return shouldReleaseKey(responseHead, { remember })
+    ? new FailedThrow(thrownValue, storedThrow.status)
+    : thrownValue;
 }

@@ -11,11 +11,11 @@ export interface Retention {
 export interface RetentionRule<T> {
   of(result: T): Retention;
   /** How long to keep a thrown redirect or 404. */
-  readonly withoutResultMs: number;
+  readonly keepThrownMs: number;
   /** How long to keep a running or failed attempt's record, so waiting calls can find it. */
-  readonly recordMs: number;
+  readonly keepRecordMs: number;
   /** Whether a result may be shared without being kept. */
-  readonly mayBeZero: boolean;
+  readonly mayKeepForZeroMs: boolean;
 }
 
 /** @throws HoldfastError `invalid-argument` if the duration is out of range. */
@@ -23,31 +23,32 @@ export function parseRetention<T>(keepFor: number | ((result: T) => number) = DA
   if (typeof keepFor === "function")
     return {
       of: (result) => computeRetention(keepFor, result),
-      withoutResultMs: DAY_MS,
-      recordMs: DAY_MS,
-      mayBeZero: true,
+      keepThrownMs: DAY_MS,
+      keepRecordMs: DAY_MS,
+      mayKeepForZeroMs: true,
     };
   const { min, max } = TASK_LIMITS.keepForMs;
   const keepForMs = keepFor === 0 ? 0 : checkMs("keepForMs", keepFor, min, max, " (or 0 to store nothing)");
   return {
     of: () => ({ keepForMs }),
-    withoutResultMs: keepForMs,
-    recordMs: keepForMs || MINUTE_MS,
-    mayBeZero: keepForMs === 0,
+    keepThrownMs: keepForMs,
+    keepRecordMs: keepForMs || MINUTE_MS,
+    mayKeepForZeroMs: keepForMs === 0,
   };
 }
 
 function computeRetention<T>(keepFor: (result: T) => number, result: T): Retention {
   const { min, max } = TASK_LIMITS.keepForMs;
-  let ms: unknown;
+  let returnedMs: unknown;
   try {
-    ms = keepFor(result);
+    returnedMs = keepFor(result);
   } catch (cause) {
     return fallbackRetention("threw an error", { cause });
   }
-  if (typeof ms !== "number") return fallbackRetention(`returned a value of type ${typeof ms}`);
-  if (Number.isNaN(ms)) return fallbackRetention("returned NaN");
-  return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
+  if (typeof returnedMs !== "number")
+    return fallbackRetention(`returned a value of type ${typeof returnedMs}`);
+  if (Number.isNaN(returnedMs)) return fallbackRetention("returned NaN");
+  return { keepForMs: returnedMs <= 0 ? 0 : Math.min(Math.max(Math.floor(returnedMs), min), max) };
 }
 
 /**

@@ -12,14 +12,14 @@ import type { TaskContext } from "../runs/context.ts";
 import { fingerprintsDiffer } from "../runs/validate.ts";
 import type { FailedReply, SucceededReply } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
-import { asSucceeded } from "./peek-and-forget.ts";
-import type { StartResult, TryStart } from "./requests.ts";
+import { toSucceededReply } from "./peek-and-forget.ts";
+import type { StartResult, TryStartAttempt } from "./requests.ts";
 
 /** Maximum requests per try: check the key, read the record, and acquire. */
 export const SEPARATE_REQUESTS_PER_TRY = 3;
 
 /** Sends one request per step when commands can't piggyback on lock requests (lock service or quorum). */
-export function startSeparately(context: TaskContext, plan: OncePlan): TryStart {
+export function createSeparateStart(context: TaskContext, plan: OncePlan): TryStartAttempt {
   const { commands, locks } = context;
   const requests = createStartRequests(context, plan);
 
@@ -39,37 +39,44 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   }
 
   async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<StartResult> {
-    let start: StartResult | undefined;
+    let startResult: StartResult | undefined;
     try {
       // The awaited attempt may have finished and released the lock just after the last read.
-      const shared =
+      const sharedOutcome =
         awaitedAttempt > 0 ? findSharedOutcome(plan, await readRecord(), awaitedAttempt) : undefined;
-      if (shared) return shared;
+      if (sharedOutcome) return sharedOutcome;
       const reply = await requests.begin(lease, 1, false);
-      start = reply.state === "began" ? reply : toFinalStart(reply);
-      return start;
+      startResult = reply.state === "began" ? reply : toStartResult(reply);
+      return startResult;
     } finally {
-      if (start?.state !== "began") await releaseAfterCallback(lease);
+      if (startResult?.state !== "began") await releaseAfterCallback(lease);
     }
   }
 
   return async (awaitedAttempt) => {
-    const precheck = await requests.precheck();
-    if (precheck.state !== "running" && precheck.state !== "busy") return toFinalStart(precheck);
-    const isRunning = precheck.state === "running";
-    const needsRecord = plan.acceptsShared && !plan.skipsIfRunning;
+    const precheckReply = await requests.precheck();
+    if (precheckReply.state !== "running" && precheckReply.state !== "busy")
+      return toStartResult(precheckReply);
+    const isRunning = precheckReply.state === "running";
+    const needsRecord = plan.acceptsSharedOutcome && !plan.skipsIfRunning;
     // If the key looks free, don't read the record yet, which saves a request. It's read below if the lock turns out to
     // be held.
-    const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
-    let record = readsFirst ? await readRecord() : null;
-    const shared = findSharedOutcome(plan, record, awaitedAttempt);
-    if (shared) return shared;
+    const readsRecordFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
+    let record = readsRecordFirst ? await readRecord() : null;
+    const sharedOutcome = findSharedOutcome(plan, record, awaitedAttempt);
+    if (sharedOutcome) return sharedOutcome;
     const options = { ...leaseOptions(plan, requests.retryOptions()), waitMs: 0 };
-    const lease = await locks.acquire(plan.lockName, options).catch(catchLockTimeout);
-    if (!(lease instanceof LockTimeoutError)) return beginWithLease(lease, awaitedAttempt);
-    if (needsRecord && !readsFirst) record = await readRecord();
+    const leaseOrTimeout = await locks.acquire(plan.lockName, options).catch(catchLockTimeout);
+    if (!(leaseOrTimeout instanceof LockTimeoutError)) return beginWithLease(leaseOrTimeout, awaitedAttempt);
+    if (needsRecord && !readsRecordFirst) record = await readRecord();
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
-    return { state: "busy", attempt, isRunning, freeInMs: lease.freeInMs, heldForMs: lease.heldForMs };
+    return {
+      state: "busy",
+      attempt,
+      isRunning,
+      freeInMs: leaseOrTimeout.freeInMs,
+      heldForMs: leaseOrTimeout.heldForMs,
+    };
   };
 }
 
@@ -93,14 +100,14 @@ function findSharedOutcome(
     const { shared } = once;
     const isForThisCall =
       shared.attempt >= awaitedAttempt && !fingerprintsDiffer(shared.fingerprint, plan.params.fingerprint);
-    return isForThisCall ? asSucceeded(record, once) : undefined;
+    return isForThisCall ? toSucceededReply(record, once) : undefined;
   }
   if (!plan.shareFailure || error === null || state === "succeeded") return undefined;
   const hasFailed = state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
   return hasFailed ? { state: "failed", error, details: record.result } : undefined;
 }
 
-function toFinalStart(rejection: StartRejection): StartResult {
+function toStartResult(rejection: StartRejection): StartResult {
   if (rejection.state === "succeeded") return rejection;
   if (rejection.state === "mismatch" || rejection.state === "stale") return { state: rejection.state };
   throw unknownStateError();

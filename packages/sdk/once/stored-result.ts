@@ -17,17 +17,17 @@ export interface EncodedResult extends StoredResult {
 const THROWN_MARKER = '"thrown"';
 
 /** Never rejects, because the work is already done regardless of what it returned. */
-export async function encode(
+export async function encodeOnceResult(
   result: unknown,
   maxLength: number,
   signal: AbortSignal,
 ): Promise<EncodedResult> {
   if (isResponse(result)) {
-    const encodeBuffered = (buffered: unknown) => encodeWithFullCodecs(buffered, maxLength);
+    const encodeBuffered = (bufferedResponse: unknown) => encodeWithFullCodecs(bufferedResponse, maxLength);
     return copyResponse(result, maxLength, signal).then(encodeBuffered, unstorableResult);
   }
-  const stored = encodeResult(result, maxLength);
-  return stored.dropReason === undefined ? stored : encodeWithFullCodecs(result, maxLength);
+  const storedResult = encodeResult(result, maxLength);
+  return storedResult.dropReason === undefined ? storedResult : encodeWithFullCodecs(result, maxLength);
 }
 
 function encodeWithFullCodecs(result: unknown, maxLength: number): EncodedResult {
@@ -38,12 +38,12 @@ export function encodeThrown({ stored }: ThrownSuccess): EncodedResult {
   return { json: JSON.stringify(stored), types: THROWN_MARKER };
 }
 
-export type Decoded<T> =
+export type DecodedResult<T> =
   | { readonly result: T; readonly resultDropped?: string }
   | { readonly thrown: StoredThrow };
 
 /** @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record. */
-export function decode<T>({ result, resultTypes, remembered }: SucceededReply): Decoded<T> {
+export function decodeOnceResult<T>({ result, resultTypes, remembered }: SucceededReply): DecodedResult<T> {
   if (resultTypes === THROWN_MARKER) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)
     return { result: undefined as T, resultDropped: "it was too large or not serializable" };

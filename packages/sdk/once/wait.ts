@@ -11,19 +11,19 @@ import type { Busy } from "./requests.ts";
 // Calls waiting on a key don't queue for its lock, because they all want the result at the same time. They subscribe to
 // the key's channel, which announces the end of each attempt. They also poll, because a crash isn't announced.
 
-export interface Wait {
+export interface ResultWait {
   /**
    * Resolves when it's worth trying again.
    *
    * @throws LockTimeoutError if time or requests run out; the signal's reason if aborted.
    */
-  pause(busy: Busy): Promise<void>;
+  pause(busyResult: Busy): Promise<void>;
   isOver(): boolean;
   close(): void;
 }
 
 /** How long to wait for the event stream to open. After that, the call polls until the stream is open. */
-const STREAM_GRACE_MS = 500;
+const STREAM_OPEN_WAIT_MS = 500;
 /**
  * Poll delays when no notification is expected. `maxMs` is below the shortest time that a record is kept (1 second), so
  * a result doesn't expire between polls.
@@ -40,30 +40,39 @@ export function createWaitFactory(
   clock: Clock,
   subscribe: Subscribe | undefined,
   requestsPerTry: number,
-): (plan: OncePlan) => Wait {
-  const streams = perRequest(() => createStreams(clock, subscribe));
-  return (plan) => createWait(clock, streams(), plan, Math.floor((plan.budget.waiting - 1) / requestsPerTry));
+): (plan: OncePlan) => ResultWait {
+  const getStreams = perRequest(() => createKeyEventStreams(clock, subscribe));
+  return (plan) =>
+    createResultWait(clock, getStreams(), plan, Math.floor((plan.budget.waiting - 1) / requestsPerTry));
 }
 
-function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: number): Wait {
+function createResultWait(
+  clock: Clock,
+  streams: KeyEventStreams,
+  plan: OncePlan,
+  maxTries: number,
+): ResultWait {
   const { lockName, waitMs, signal } = plan;
   const startInstant = instant(clock);
   const remainingMs = () => waitMs - elapsedMs(clock, startInstant);
   let triesLeft = maxTries;
   const isOver = () => remainingMs() <= 0 || triesLeft <= 0;
-  let listener: Listener | undefined;
+  let listener: KeyListener | undefined;
   /** Whether the stream was already open before the latest try. If so, no notification since that try can be missed. */
   let wasListening = false;
-  let graceMs = STREAM_GRACE_MS;
-  let polls = 0;
-  let notifications = 0;
+  let streamOpenWaitMs = STREAM_OPEN_WAIT_MS;
+  let pollCount = 0;
+  let notificationCount = 0;
 
-  function backoffMs({ firstMs, factor, maxMs }: typeof POLLING_BACKOFF, step: number): number {
-    return Math.min(firstMs * factor ** step, maxMs) * (0.75 + randomFraction(clock) / 4);
+  function backoffMs({ firstMs, factor, maxMs }: typeof POLLING_BACKOFF, attemptIndex: number): number {
+    return Math.min(firstMs * factor ** attemptIndex, maxMs) * (0.75 + randomFraction(clock) / 4);
   }
 
   function pollDelayMs({ isRunning, freeInMs }: Busy): number {
-    const intervalMs = backoffMs(wasListening && isRunning ? LISTENING_BACKOFF : POLLING_BACKOFF, polls++);
+    const intervalMs = backoffMs(
+      wasListening && isRunning ? LISTENING_BACKOFF : POLLING_BACKOFF,
+      pollCount++,
+    );
     // Spread a limited number of tries over the whole wait.
     return Math.max(
       Math.min(intervalMs, Math.max(freeInMs + 1, POLLING_BACKOFF.firstMs)),
@@ -76,28 +85,29 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
    * would send one request for every other waiter. To limit that, notifications after the first are throttled to the
    * polling rate.
    */
-  async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
-    const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING_BACKOFF, notifications - 1), ms);
+  async function awaitNotification(inbox: KeyListener["inbox"], timeoutMs: number): Promise<void> {
+    const throttleMs =
+      notificationCount === 0 ? 0 : Math.min(backoffMs(POLLING_BACKOFF, notificationCount - 1), timeoutMs);
     if (throttleMs > 0) await sleep(clock, throttleMs, signal);
-    if (!(await inbox.next(ms - throttleMs, signal))) return;
+    if (!(await inbox.next(timeoutMs - throttleMs, signal))) return;
     while (await inbox.next(0, signal)) {
       // The next try covers these notifications too.
     }
-    notifications++;
-    polls = 0;
+    notificationCount++;
+    pollCount = 0;
   }
 
   return {
     isOver,
     close: () => listener?.close(),
-    async pause(busy) {
+    async pause(busyResult) {
       if (isOver())
         throw new LockTimeoutError(
           lockName,
           {
             waitedMs: elapsedMs(clock, startInstant),
-            heldForMs: busy.heldForMs,
-            freeInMs: busy.freeInMs,
+            heldForMs: busyResult.heldForMs,
+            freeInMs: busyResult.freeInMs,
             position: 0,
           },
           "Another call with this key is still running: try again later, or increase waitMs.",
@@ -106,12 +116,13 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
       const { wakeUps, inbox } = listener;
       if (!wakeUps.open && wakeUps.supported) {
         wasListening = false;
-        await raceTimeout(clock, Math.min(graceMs, remainingMs()), wakeUps.ready(), signal);
-        graceMs = 0;
+        await raceTimeout(clock, Math.min(streamOpenWaitMs, remainingMs()), wakeUps.ready(), signal);
+        streamOpenWaitMs = 0;
       }
       // If the stream opened after the latest try, the attempt may have ended in between without a notification.
-      const mayHaveMissed = wakeUps.open && !wasListening;
-      if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pollDelayMs(busy), remainingMs()));
+      const mayHaveMissedNotification = wakeUps.open && !wasListening;
+      if (!mayHaveMissedNotification)
+        await awaitNotification(inbox, Math.min(pollDelayMs(busyResult), remainingMs()));
       signal?.throwIfAborted();
       wasListening = wakeUps.open;
       triesLeft--;
@@ -119,31 +130,31 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   };
 }
 
-interface Listener {
+interface KeyListener {
   readonly wakeUps: WakeUpStream;
   readonly inbox: ReturnType<WakeUpStream["listen"]>;
   close(): void;
 }
 
-interface Streams {
-  listen(lockName: string): Listener;
+interface KeyEventStreams {
+  listen(lockName: string): KeyListener;
 }
 
 /** A client's calls share one event stream per key. */
-function createStreams(clock: Clock, subscribe: Subscribe | undefined): Streams {
-  const byName = new Map<string, { readonly wakeUps: WakeUpStream; listeners: number }>();
+function createKeyEventStreams(clock: Clock, subscribe: Subscribe | undefined): KeyEventStreams {
+  const streamsByLockName = new Map<string, { readonly wakeUps: WakeUpStream; listeners: number }>();
   return {
     listen(lockName) {
-      const stream = byName.get(lockName) ?? {
+      const stream = streamsByLockName.get(lockName) ?? {
         wakeUps: new WakeUpStream(clock, subscribe, onceChannel(lockName)),
         listeners: 0,
       };
-      byName.set(lockName, stream);
+      streamsByLockName.set(lockName, stream);
       stream.listeners++;
       const inbox = stream.wakeUps.listen(randomToken(clock));
       const close = () => {
         inbox.close();
-        if (--stream.listeners === 0) byName.delete(lockName);
+        if (--stream.listeners === 0) streamsByLockName.delete(lockName);
       };
       return { wakeUps: stream.wakeUps, inbox, close };
     },

@@ -3,11 +3,11 @@ import { CloseController } from "../core/calls/close-controller.ts";
 import { closeDeadline, endLeases, waitWhile } from "../core/calls/shutdown.ts";
 import type { Clock } from "../core/clock.ts";
 import { HoldfastError } from "../core/errors.ts";
-import { isHeldLease, RELEASE_WAIT_MS } from "../core/lease/held-lease.ts";
+import { isHeldLease, MAX_RELEASE_WAIT_MS } from "../core/lease/held-lease.ts";
 import type { Lease } from "../core/lease/lease.ts";
 import type { LeaseState } from "../core/lease/lease-state.ts";
 import type { LeaseManager } from "../core/lease/manager.ts";
-import { releaseLater } from "../core/lease/release.ts";
+import { releaseInBackground } from "../core/lease/release.ts";
 import { perRequest } from "../core/request-scope.ts";
 
 /** Adds `close` to the clients returned by `createOnce` and `createCron`. */
@@ -40,7 +40,7 @@ export class ClosedError extends HoldfastError {
 }
 
 /** Tracks a `once` or cron client's in-flight work for shutdown. */
-export interface OpenRuns {
+export interface InFlightRuns {
   readonly closing: CloseController;
   /** Makes `close()` wait for a call or background task. Returns a function to call when it finishes. */
   begin(): () => void;
@@ -49,26 +49,31 @@ export interface OpenRuns {
 }
 
 /**
- * @param ownLocks - The locks client, if this client created it. `close()` then closes that client too. If this is
+ * @param ownedLocksClient - The locks client, if this client created it. `close()` then closes that client too. If this is
  * `undefined`, `close()` ends only the leases of this client's runs.
  */
-export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
-  const getState = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
-  const managers = new WeakMap<LeaseState, LeaseManager>();
+export function createInFlightRuns(
+  apiName: string,
+  clock: Clock,
+  ownedLocksClient: Closable | undefined,
+): InFlightRuns {
+  const getInFlightState = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
+  const leaseManagers = new WeakMap<LeaseState, LeaseManager>();
 
   async function shutDown(until: AbortSignal | undefined): Promise<void> {
-    const inFlight = getState();
+    const inFlightState = getInFlightState();
     const deadline = closeDeadline(clock, until);
-    const release = (lease: LeaseState) => releaseLater(managers.get(lease) as LeaseManager, lease);
+    const release = (lease: LeaseState) =>
+      releaseInBackground(leaseManagers.get(lease) as LeaseManager, lease);
     try {
-      await (ownLocks?.close({ until }) ?? endLeases(clock, deadline, inFlight.leases, release));
+      await (ownedLocksClient?.close({ until }) ?? endLeases(clock, deadline, inFlightState.leases, release));
     } finally {
       // Wait for requests that withdraw attempts whose functions never ran. Otherwise, the next process would mistake
       // those attempts for crashes.
       await waitWhile(
         clock,
-        () => deadline() + RELEASE_WAIT_MS,
-        () => inFlight.count > 0,
+        () => deadline() + MAX_RELEASE_WAIT_MS,
+        () => inFlightState.count > 0,
       );
     }
   }
@@ -76,21 +81,24 @@ export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable
   return {
     closing: new CloseController(() => new ClosedError(apiName), shutDown),
     begin() {
-      const inFlight = getState();
-      inFlight.count++;
-      return () => void inFlight.count--;
+      const inFlightState = getInFlightState();
+      inFlightState.count++;
+      return () => void inFlightState.count--;
     },
     addLease(lease) {
-      if (ownLocks || !isHeldLease(lease)) return;
-      const { leases } = getState();
+      if (ownedLocksClient || !isHeldLease(lease)) return;
+      const { leases } = getInFlightState();
       const { leaseState: state, keeper: manager } = lease;
-      managers.set(state, manager);
+      leaseManagers.set(state, manager);
       leases.add(state);
       state.onEnd(() => leases.delete(state));
     },
   };
 }
 
-export function trackBackgroundWork(openRuns: OpenRuns, background: RunInBackground): RunInBackground {
-  return (promise, options) => background(promise.finally(openRuns.begin()), options);
+export function trackBackgroundWork(
+  inFlightRuns: InFlightRuns,
+  background: RunInBackground,
+): RunInBackground {
+  return (promise, options) => background(promise.finally(inFlightRuns.begin()), options);
 }

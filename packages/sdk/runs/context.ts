@@ -1,7 +1,7 @@
-import { createBackground } from "../core/background.ts";
+import { createBackgroundRunner } from "../core/background.ts";
 import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
-import { type Emit, emitter, notify } from "../core/events.ts";
+import { createEmitter, type Emit, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
@@ -9,7 +9,7 @@ import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
 import { checkKeepsValues } from "../core/store/wrong-client.ts";
 import { checkKnown } from "../core/validate.ts";
-import { type Closable, createOpenRuns, type OpenRuns, trackBackgroundWork } from "./closing.ts";
+import { type Closable, createInFlightRuns, type InFlightRuns, trackBackgroundWork } from "./closing.ts";
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
 import { checkFunction, checkText, TASK_LIMITS } from "./validate.ts";
@@ -78,7 +78,7 @@ export interface OwnDatabase {
   readonly emit: Emit;
 }
 
-export interface Context<Commands = CronCommands> {
+export interface RunsClientContext<Commands = CronCommands> {
   readonly commands: Commands;
   /** Jobs only need exclusive locks, so this may be a subset of the backend's lock methods. */
   readonly locks: Pick<TaskMutexes, "acquire" | "tryAcquire"> & InspectsLocks;
@@ -89,11 +89,11 @@ export interface Context<Commands = CronCommands> {
   readonly emit: (event: RunEvent) => void;
   readonly background: (work: Promise<unknown>) => void;
   /** Tracks the calls in progress and their leases for `close()`. */
-  readonly open: OpenRuns;
+  readonly open: InFlightRuns;
 }
 
 /** Omits job commands, which would pull the schedule parser into the bundle. */
-export type TaskContext = Context<TaskCommands>;
+export type TaskContext = RunsClientContext<TaskCommands>;
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
@@ -101,7 +101,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   apiName: string,
   options: StoreContextOptions,
   createCommands: (store: Store, namespace: string, locks?: InspectsLocks) => Commands,
-): Context<Commands> {
+): RunsClientContext<Commands> {
   const store = chooseStore(apiName, options);
   const {
     store: _store,
@@ -135,34 +135,41 @@ export function createStoreContext<Commands extends TaskCommands>(
     clientOptions,
     mutexes,
   );
-  return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(clientOptions.onEvent) } };
+  return {
+    ...context,
+    database: { store, namespace, locks: mutexes, emit: createEmitter(clientOptions.onEvent) },
+  };
 }
 
-export function backendContext(apiName: string, backend: CronBackend, options: CronClientOptions): Context {
+export function createBackendContext(
+  apiName: string,
+  backend: CronBackend,
+  options: CronClientOptions,
+): RunsClientContext {
   checkKnown(backend, ["commands", "locks"], "backend option");
   return createContext(apiName, backend, checkKnown(options, CLIENT_OPTIONS, `${apiName} option`));
 }
 
 function createContext<Commands>(
   apiName: string,
-  { commands, locks }: Pick<Context<Commands>, "commands" | "locks">,
+  { commands, locks }: Pick<RunsClientContext<Commands>, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
-  ownLocks?: Closable,
-): Context<Commands> {
+  ownedLocksClient?: Closable,
+): RunsClientContext<Commands> {
   checkClock(clock);
   checkFunction("onEvent", onEvent);
   checkFunction("waitUntil", waitUntil);
   for (const [name, value] of Object.entries({ commands, locks }))
     if (typeof value !== "object" || value === null) throw invalid(`backend.${name} must be an object.`);
   if (host !== undefined) checkText("host", host, TASK_LIMITS.hostLength);
-  const open = createOpenRuns(apiName, clock, ownLocks);
+  const inFlightRuns = createInFlightRuns(apiName, clock, ownedLocksClient);
   return {
     commands,
     locks,
     clock,
     host: host ?? null,
     emit: (event) => notify(onEvent, event),
-    background: trackBackgroundWork(open, createBackground(apiName, waitUntil)),
-    open,
+    background: trackBackgroundWork(inFlightRuns, createBackgroundRunner(apiName, waitUntil)),
+    open: inFlightRuns,
   };
 }

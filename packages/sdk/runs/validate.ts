@@ -5,7 +5,7 @@ export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 
 /** Schedulers start a run at most this early. A time further ahead indicates a machine with the wrong date. */
-export const MAX_EARLY_MS = 60 * MINUTE_MS;
+export const MAX_EARLY_START_MS = 60 * MINUTE_MS;
 
 /**
  * Limits for services that validate commands before they reach the store. Durations are in milliseconds, and lengths
@@ -28,9 +28,9 @@ export const TASK_LIMITS = {
 } as const;
 
 /** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `max` UTF-16 code units. */
-export function checkText(label: string, value: unknown, max: number): string {
-  if (typeof value !== "string" || value.length === 0 || value.length > max)
-    throw invalid(`${label} must be a string of 1 to ${max} UTF-16 code units.`);
+export function checkText(label: string, value: unknown, maxLength: number): string {
+  if (typeof value !== "string" || value.length === 0 || value.length > maxLength)
+    throw invalid(`${label} must be a string of 1 to ${maxLength} UTF-16 code units.`);
   return value;
 }
 
@@ -42,11 +42,11 @@ export function checkFunction(label: string, fn: unknown): void {
   if (fn !== undefined && typeof fn !== "function") throw invalid(`${label} must be a function.`);
 }
 
-export function checkOneOf<T extends string>(label: string, value: unknown, allowed: readonly T[]): T {
-  const found = allowed.find((item) => item === value);
-  if (found === undefined)
-    throw invalid(`${label} must be ${allowed.map((item) => `"${item}"`).join(" or ")}.`);
-  return found;
+export function checkOneOf<T extends string>(label: string, value: unknown, allowedValues: readonly T[]): T {
+  const matchedValue = allowedValues.find((item) => item === value);
+  if (matchedValue === undefined)
+    throw invalid(`${label} must be ${allowedValues.map((item) => `"${item}"`).join(" or ")}.`);
+  return matchedValue;
 }
 
 /** An empty fingerprint matches anything. */

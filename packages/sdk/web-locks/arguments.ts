@@ -10,7 +10,7 @@ export interface RequestArguments {
   readonly callback: (lock: Lock | null) => unknown;
 }
 
-type Options = Omit<RequestArguments, "name" | "callback">;
+type LockRequestOptions = Omit<RequestArguments, "name" | "callback">;
 
 /** `rest` holds the arguments after the name: the callback, optionally preceded by options. */
 export function convertArguments(name: unknown, rest: readonly unknown[]): RequestArguments {
@@ -25,7 +25,7 @@ export function convertArguments(name: unknown, rest: readonly unknown[]): Reque
 }
 
 /** Reads the options as a Web IDL dictionary: each member once, in alphabetical order. */
-function convertOptions(options: unknown): Options {
+function convertOptions(options: unknown): LockRequestOptions {
   if (
     options !== undefined &&
     options !== null &&
@@ -33,11 +33,11 @@ function convertOptions(options: unknown): Options {
     typeof options !== "function"
   )
     throw new TypeError("lock request options must be an object.");
-  const members = (options ?? {}) as Record<string, unknown>;
-  const ifAvailable = Boolean(members.ifAvailable);
-  const mode = convertMode(members.mode);
-  const signal = convertSignal(members.signal);
-  const steal = Boolean(members.steal);
+  const optionValues = (options ?? {}) as Record<string, unknown>;
+  const ifAvailable = Boolean(optionValues.ifAvailable);
+  const mode = convertMode(optionValues.mode);
+  const signal = convertSignal(optionValues.signal);
+  const steal = Boolean(optionValues.steal);
   return { ifAvailable, mode, signal, steal };
 }
 
@@ -70,15 +70,15 @@ function convertString(value: unknown, label: string): string {
 /** Runs the spec's checks in order. The request rejects with any error thrown here. */
 export function checkArguments({ name, mode, ifAvailable, steal, signal }: RequestArguments): void {
   if (name.startsWith(RESERVED_PREFIX))
-    throw notSupported(`lock names that start with "${RESERVED_PREFIX}" are reserved.`);
-  if (steal && ifAvailable) throw notSupported("steal and ifAvailable cannot be used together.");
-  if (steal && mode !== "exclusive") throw notSupported("only an exclusive lock can be stolen.");
+    throw notSupportedError(`lock names that start with "${RESERVED_PREFIX}" are reserved.`);
+  if (steal && ifAvailable) throw notSupportedError("steal and ifAvailable cannot be used together.");
+  if (steal && mode !== "exclusive") throw notSupportedError("only an exclusive lock can be stolen.");
   if (signal && (steal || ifAvailable))
-    throw notSupported("a signal cannot be combined with steal or ifAvailable, which do not wait.");
+    throw notSupportedError("a signal cannot be combined with steal or ifAvailable, which do not wait.");
   if (signal?.aborted) throw signal.reason;
 }
 
-function notSupported(message: string): DOMException {
+function notSupportedError(message: string): DOMException {
   return new DOMException(message, "NotSupportedError");
 }
 
@@ -92,7 +92,7 @@ const RESERVED_PREFIX = "-";
  * @throws RangeError if the name is too long. Long names aren't hashed to fit, because `query()` couldn't return the
  * original name.
  */
-export function toStoreName(name: string): string {
+export function toInternalLockName(name: string): string {
   if (name.length > MAX_NAME_LENGTH)
     throw new RangeError(
       `a distributed lock name is limited to ${MAX_NAME_LENGTH} UTF-16 code units; this one has ${name.length}.`,
@@ -100,6 +100,6 @@ export function toStoreName(name: string): string {
   return name === "" ? RESERVED_PREFIX : name;
 }
 
-export function fromStoreName(name: string): string {
+export function fromInternalLockName(name: string): string {
   return name === RESERVED_PREFIX ? "" : name;
 }

@@ -4,7 +4,7 @@ import { type Lease, systemClock } from "../core/index.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
 import { startCallback } from "../core/lease/start-callback.ts";
 import type { RequestArguments } from "./arguments.ts";
-import type { Contender, PromiseResolvers, TaskQueue } from "./task-queue.ts";
+import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 
 /** Uses prototype getters, like web platform interfaces. */
@@ -47,13 +47,13 @@ export function holdLock(
   queue: TaskQueue,
   request: RequestArguments,
   lease: Lease,
-  settle: PromiseResolvers,
-  contender: Contender,
+  requestResolvers: PromiseResolvers,
+  contender: UnsettledRequest,
 ): void {
   const lossController = new AbortController();
   const { name, mode, callback } = request;
   const { fence } = lease;
-  let settled = false;
+  let isRequestSettled = false;
   const stopKeepAlive = keepAlive(lease);
   // The callback could block the thread until the lease expires, so that no timer gets to fire. Check the lease
   // whenever `signal` is read, so `signal` still reports the loss.
@@ -67,12 +67,12 @@ export function holdLock(
 
   const runCallback = (lock: Lock | null) => startCallback(lease, () => callback(lock));
   invokeCallback(runCallback, new GrantedLock({ name, mode, fence, signal: lossController.signal })).then(
-    (value) => releaseAndSettle(() => settle.resolve(value)),
-    (error) => releaseAndSettle(() => settle.reject(error)),
+    (value) => releaseAndSettle(() => requestResolvers.resolve(value)),
+    (error) => releaseAndSettle(() => requestResolvers.reject(error)),
   );
 
-  function stop(): void {
-    settled = true;
+  function stopHolding(): void {
+    isRequestSettled = true;
     stopKeepAlive();
     lease.signal.removeEventListener("abort", onLost);
   }
@@ -82,8 +82,8 @@ export function holdLock(
   }
 
   function handleLoss(reason: string, cause?: unknown): void {
-    if (settled) return;
-    stop();
+    if (isRequestSettled) return;
+    stopHolding();
     reportLoss(reason, cause);
     // If `lease.signal` has aborted but the lease is still valid, the client is closing. Keep the lease so the callback
     // can finish.
@@ -95,19 +95,19 @@ export function holdLock(
   function reportLoss(reason: string, cause?: unknown): void {
     const error = new DOMException(`the lock ${JSON.stringify(name)} was lost: ${reason}.`, "AbortError");
     if (cause !== undefined) Object.defineProperty(error, "cause", { value: cause, configurable: true });
-    settle.reject(error);
+    requestResolvers.reject(error);
     lossController.abort(error);
   }
 
   async function releaseAndSettle(settleRequest: () => void): Promise<void> {
     // If the store doesn't respond, stop waiting and let the release continue in the background. Don't report the lock
     // as lost in that case.
-    const released = queue.add(() => lease.release()).catch(() => "released");
-    const outcome = await raceTimeout(systemClock, RELEASE_TIMEOUT_MS, released, undefined);
-    if (settled) return;
-    stop();
-    if (outcome === "lost" || outcome === "expired")
-      reportLoss(outcome === "lost" ? "it was stolen" : "its lease expired");
+    const pendingRelease = queue.add(() => lease.release()).catch(() => "released");
+    const releaseOutcome = await raceTimeout(systemClock, RELEASE_TIMEOUT_MS, pendingRelease, undefined);
+    if (isRequestSettled) return;
+    stopHolding();
+    if (releaseOutcome === "lost" || releaseOutcome === "expired")
+      reportLoss(releaseOutcome === "lost" ? "it was stolen" : "its lease expired");
     else settleRequest();
   }
 }

@@ -1,6 +1,6 @@
 import type { Inspection } from "../core/index.ts";
 import { perRequest } from "../core/request-scope.ts";
-import { checkArguments, convertArguments, fromStoreName, toStoreName } from "./arguments.ts";
+import { checkArguments, convertArguments, fromInternalLockName, toInternalLockName } from "./arguments.ts";
 import { checkManagerOptions, type LockManagerOptions, type LocksBelow } from "./manager-options.ts";
 import { type ManagerContext, requestLock } from "./request-lock.ts";
 import { createTaskQueue } from "./task-queue.ts";
@@ -24,7 +24,7 @@ class WebLockManager {
       const context = this.#context;
       const request = convertArguments(name, [optionsOrCallback, ...rest]);
       checkArguments(request);
-      return requestLock(context, request, toStoreName(request.name));
+      return requestLock(context, request, toInternalLockName(request.name));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -33,7 +33,7 @@ class WebLockManager {
   query(): Promise<LockManagerSnapshot> {
     try {
       const { locks, queue } = this.#context;
-      return queue().add(() => snapshot(locks));
+      return queue().add(() => takeSnapshot(locks));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -69,7 +69,7 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
 const PAGE_SIZE = 1000;
 
 /** The snapshot isn't atomic. */
-async function snapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
+async function takeSnapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
   // A lock can appear on two pages. The later entry wins.
   const locksByName = new Map<string, Inspection>();
   let cursor: string | undefined;
@@ -79,19 +79,19 @@ async function snapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
     cursor = page.cursor;
   } while (cursor !== undefined);
 
-  const held: LockInfo[] = [];
-  const pending: LockInfo[] = [];
+  const heldLocks: LockInfo[] = [];
+  const pendingRequests: LockInfo[] = [];
   for (const { name, holders, waiters } of locksByName.values()) {
-    for (const holder of holders) held.push(toLockInfo(name, holder));
-    for (const waiter of waiters) pending.push(toLockInfo(name, waiter));
+    for (const holder of holders) heldLocks.push(toLockInfo(name, holder));
+    for (const waiter of waiters) pendingRequests.push(toLockInfo(name, waiter));
   }
-  return { held, pending };
+  return { held: heldLocks, pending: pendingRequests };
 }
 
 function toLockInfo(name: string, { mode, metadata }: { mode: string; metadata: unknown }): LockInfo {
   const { clientId } = (metadata ?? {}) as { clientId?: unknown };
   return {
-    name: fromStoreName(name),
+    name: fromInternalLockName(name),
     mode: mode as LockMode,
     clientId: typeof clientId === "string" ? clientId : "",
   };

@@ -26,7 +26,7 @@ export interface LockManagerOptions {
   readonly clientId?: string | undefined;
 }
 
-const LIMITS = {
+const OPTION_RANGES = {
   ttlMs: [10, 86_400_000],
   claimMs: [100, 60_000],
   maxHoldMs: [10, 2_147_483_647],
@@ -50,14 +50,14 @@ export function checkManagerOptions(
   if (typeof options !== "object" || options === null)
     throw new TypeError("createLockManager options must be an object.");
   for (const option of Object.keys(options))
-    if (option !== "clientId" && !(option in LIMITS))
+    if (option !== "clientId" && !(option in OPTION_RANGES))
       throw new TypeError(`unknown option ${JSON.stringify(option)} for createLockManager.`);
-  for (const [option, [min, max]] of Object.entries(LIMITS)) {
-    const value = options[option as keyof typeof LIMITS];
+  for (const [option, [min, max]] of Object.entries(OPTION_RANGES)) {
+    const value = options[option as keyof typeof OPTION_RANGES];
     if (value !== undefined && !(Number.isSafeInteger(value) && value >= min && value <= max))
       throw new RangeError(`${option} must be an integer from ${min} to ${max} (milliseconds).`);
   }
-  const { maxHoldMs = LIMITS.maxHoldMs[1] } = options;
+  const { maxHoldMs = OPTION_RANGES.maxHoldMs[1] } = options;
   let { clientId } = options;
   if (clientId !== undefined && !isClientId(clientId))
     throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID_LENGTH} UTF-16 code units.`);
@@ -67,7 +67,7 @@ export function checkManagerOptions(
     metadata: {
       // Generated lazily, because Workers don't allow random numbers before the first request.
       get clientId() {
-        clientId ??= randomId();
+        clientId ??= randomUuid();
         return clientId;
       },
     },
@@ -87,7 +87,7 @@ function isClientId(id: unknown): boolean {
 }
 
 /** Returns a version 4 UUID. `randomUUID` isn't available on pages without TLS. */
-function randomId(): string {
+function randomUuid(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   const [version = 0, variant = 0] = [bytes[6], bytes[8]];
   bytes[6] = (version & 0x0f) | 0x40;

@@ -3,48 +3,48 @@ import type { Lease } from "../core/index.ts";
 import type { RequestArguments } from "./arguments.ts";
 import { holdLock, invokeCallback } from "./hold-lock.ts";
 import type { LocksBelow, ResolvedManagerOptions } from "./manager-options.ts";
-import type { Contender, PromiseResolvers, TaskQueue } from "./task-queue.ts";
+import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 
 export function requestLock(
   context: ManagerContext,
   request: RequestArguments,
-  storeName: string,
+  internalLockName: string,
 ): Promise<unknown> {
   const queue = context.queue();
   const { contenders } = queue;
   const { mode, ifAvailable, steal, signal, callback } = request;
   const { tryOptions, waitOptions } = context.options;
-  const lock = context.locks.readWrite(storeName);
-  const modeLock = mode === "shared" ? lock.read : lock.write;
+  const lock = context.locks.readWrite(internalLockName);
+  const lockForMode = mode === "shared" ? lock.read : lock.write;
   /**
    * Cancels the wait in the store. When the caller's signal aborts, `leaveQueue` aborts this controller, but only after the
    * manager's earlier tasks have finished.
    */
   const waitController = new AbortController();
-  const result = deferred<unknown>();
+  const deferredResult = createDeferred<unknown>();
   /** Set when the request joins the store's queue, and resolved when it leaves. */
-  let leftQueue: Deferred<void> | undefined;
+  let queueExit: Deferred<void> | undefined;
   /** A lease that was granted after the caller's signal aborted. `leaveQueue` releases it. */
   let lateLease: Lease | undefined;
-  const contender: Contender = { name: request.name, stolenByFence: 0 };
-  const settle: PromiseResolvers = {
+  const contender: UnsettledRequest = { name: request.name, stolenByFence: 0 };
+  const requestResolvers: PromiseResolvers = {
     resolve(value) {
       contenders.delete(contender);
-      result.resolve(value);
+      deferredResult.resolve(value);
     },
     reject(reason) {
       contenders.delete(contender);
-      result.reject(reason);
+      deferredResult.reject(reason);
     },
   };
 
   contenders.add(contender);
-  const removeAbortListener = onAbort(signal, abort);
+  const removeAbortListener = onAbort(signal, onCallerAbort);
   void queue.add(enterQueue);
-  return result.promise;
+  return deferredResult.promise;
 
-  function abort(): void {
-    settle.reject(signal?.reason);
+  function onCallerAbort(): void {
+    requestResolvers.reject(signal?.reason);
     void queue.add(leaveQueue);
   }
 
@@ -53,19 +53,19 @@ export function requestLock(
     if (signal?.aborted) return;
     try {
       if (ifAvailable) {
-        const lease = await modeLock.tryAcquire(tryOptions);
+        const lease = await lockForMode.tryAcquire(tryOptions);
         if (lease) onGranted(lease);
-        else settle.resolve(invokeCallback(callback, null));
+        else requestResolvers.resolve(invokeCallback(callback, null));
         return;
       }
-      const enqueued = deferred<void>();
-      const onPlace = (change: "taken" | "left") => {
-        if (change === "taken") leftQueue = deferred();
-        else leftQueue?.resolve();
-        enqueued.resolve();
+      const queueEntry = createDeferred<void>();
+      const onPlace = (queueChange: "taken" | "left") => {
+        if (queueChange === "taken") queueExit = createDeferred();
+        else queueExit?.resolve();
+        queueEntry.resolve();
       };
-      const lease = modeLock.acquire({ ...waitOptions, steal, signal: waitController.signal, onPlace });
-      await Promise.race([enqueued.promise, lease.then(onGranted, onFailed)]);
+      const lease = lockForMode.acquire({ ...waitOptions, steal, signal: waitController.signal, onPlace });
+      await Promise.race([queueEntry.promise, lease.then(onGranted, onFailed)]);
     } catch (error) {
       onFailed(error);
     }
@@ -73,9 +73,9 @@ export function requestLock(
 
   /** Resolves once the store has removed the request, so later requests don't see it. */
   async function leaveQueue(): Promise<void> {
-    if (leftQueue && !lateLease) {
+    if (queueExit && !lateLease) {
       waitController.abort(signal?.reason);
-      await leftQueue.promise;
+      await queueExit.promise;
     }
     await lateLease?.release().catch(() => {});
   }
@@ -83,20 +83,20 @@ export function requestLock(
   function onGranted(lease: Lease): void {
     removeAbortListener();
     if (signal?.aborted) lateLease = lease;
-    leftQueue?.resolve();
+    queueExit?.resolve();
     if (lateLease) return;
     if (steal)
-      for (const other of [...contenders]) {
-        if (other.name !== request.name) continue;
-        other.stolenByFence = Math.max(other.stolenByFence, lease.fence);
-        other.onStolen?.();
+      for (const otherContender of [...contenders]) {
+        if (otherContender.name !== request.name) continue;
+        otherContender.stolenByFence = Math.max(otherContender.stolenByFence, lease.fence);
+        otherContender.onStolen?.();
       }
-    holdLock(queue, request, lease, settle, contender);
+    holdLock(queue, request, lease, requestResolvers, contender);
   }
 
   function onFailed(error: unknown): void {
     removeAbortListener();
-    settle.reject(error);
+    requestResolvers.reject(error);
   }
 }
 
@@ -110,14 +110,14 @@ export interface ManagerContext {
   readonly queue: () => TaskQueue;
 }
 
-type Deferred<T> = ReturnType<typeof deferred<T>>;
+type Deferred<T> = ReturnType<typeof createDeferred<T>>;
 
 /** Node 20 has no `Promise.withResolvers`. */
-function deferred<T>() {
+function createDeferred<T>() {
   let resolve: (value: T | PromiseLike<T>) => void = () => {};
   let reject: (reason: unknown) => void = () => {};
-  const promise = new Promise<T>((...settlers) => {
-    [resolve, reject] = settlers;
+  const promise = new Promise<T>((...resolverFunctions) => {
+    [resolve, reject] = resolverFunctions;
   });
   return { promise, resolve, reject };
 }

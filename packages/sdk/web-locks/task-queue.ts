@@ -1,5 +1,5 @@
 /** An unsettled request that's holding or waiting for a lock. */
-export interface Contender {
+export interface UnsettledRequest {
   readonly name: string;
   /**
    * The highest fencing token of any request that stole this lock through the same manager, or 0 if none has. May be
@@ -24,13 +24,13 @@ export interface PromiseResolvers {
  * as the store has added it to the waiters.
  */
 export function createTaskQueue() {
-  let tail: Promise<unknown> = Promise.resolve();
+  let lastTask: Promise<unknown> = Promise.resolve();
   return {
-    contenders: new Set<Contender>(),
+    contenders: new Set<UnsettledRequest>(),
     /** Runs tasks one at a time and returns each task's result. A failure doesn't block later tasks. */
     add<T>(task: () => T | Promise<T>): Promise<T> {
-      const result = tail.then(task);
-      tail = result.catch(() => {});
+      const result = lastTask.then(task);
+      lastTask = result.catch(() => {});
       return result;
     },
   };

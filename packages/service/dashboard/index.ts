@@ -60,10 +60,10 @@ export function pages<E extends Env = Env>(fetchAsset: FetchAsset<E>): Hono<E> {
       await response.body?.cancel();
       return c.notFound();
     }
-    const type = CONTENT_TYPES[path.slice(path.lastIndexOf(".") + 1)];
+    const contentType = CONTENT_TYPES[path.slice(path.lastIndexOf(".") + 1)];
     // Discard any headers that the asset server added.
     return new Response(response.body, {
-      headers: type === undefined ? headers : { ...headers, "content-type": type },
+      headers: contentType === undefined ? headers : { ...headers, "content-type": contentType },
     });
   };
 

@@ -1,5 +1,13 @@
 import { z } from "@hono/zod-openapi";
-import { duration, keyCursor, lockName, prefix, since, timestamp, ttlMs } from "./common-schemas.ts";
+import {
+  duration,
+  keyCursor,
+  lockName,
+  prefix,
+  sinceQueryParam,
+  timestamp,
+  ttlMs,
+} from "./common-schemas.ts";
 import { SCOPES } from "./shared-types.ts";
 
 /** Schema for an API key or token permission. */
@@ -141,12 +149,14 @@ export const auditEntry = z
   .openapi("AuditEntry");
 
 export const auditQuery = z.strictObject({
-  since: since.optional(),
+  since: sinceQueryParam.optional(),
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
 });
 
-export const audit = z.object({ entries: z.array(auditEntry) }).openapi("Audit");
+export const auditResponse = z.object({ entries: z.array(auditEntry) }).openapi("Audit");
 
 export const livenessResponse = z.object({ status: z.literal("ok") }).openapi("Alive");
 
-export const health = z.object({ status: z.literal("ok"), storeMs: duration.optional() }).openapi("Health");
+export const healthResponse = z
+  .object({ status: z.literal("ok"), storeMs: duration.optional() })
+  .openapi("Health");

@@ -1,12 +1,12 @@
 import { z } from "@hono/zod-openapi";
 import {
+  attemptHash,
   duration,
   fence,
-  hash,
   LIMITS,
+  leaseMode,
   lockName,
   metadata,
-  mode,
   timestamp,
   token,
   ttlMs,
@@ -20,7 +20,7 @@ export const wakeChannel = z
   .regex(/^wake:[\w-]{22}$/, 'must be "wake:" followed by 22 base64url characters')
   .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" });
 
-const inQueue = z
+const inQueueOptions = z
   .strictObject({
     channel: wakeChannel,
     nonce: token.describe("Identifies this waiter's wake-up notifications."),
@@ -81,7 +81,7 @@ export const acquireBody = z
       .describe(
         "Force-releases and acquires the lock in one step. Requires the `locks:take-over` or `locks:admin` scope.",
       ),
-    inQueue: inQueue.optional(),
+    inQueue: inQueueOptions.optional(),
   })
   .refine((body) => (body.kind === "semaphore") === (body.permits !== undefined), {
     path: ["permits"],
@@ -117,7 +117,7 @@ export const lease = z
     owner: token,
     attemptId: token,
     fence,
-    mode,
+    mode: leaseMode,
     expiresAt: timestamp.describe("When the lease expires, according to the service's clock."),
     remainingMs: duration.describe(
       "How long you can rely on the lease. On your own clock, count from the time you sent the request plus `waitedMs`.",
@@ -139,7 +139,7 @@ export const queuedResponse = z
   .object({
     queued: z.object({
       position: z.int().min(1).describe("The position in the queue, starting at 1."),
-      hash: hash.describe("The hash that identifies this waiter when you inspect the lock."),
+      hash: attemptHash.describe("The hash that identifies this waiter when you inspect the lock."),
       ...busyFields,
       storeTime: timestamp,
     }),

@@ -9,11 +9,11 @@ export interface AllowedNames {
 /**
  * Whether the caller can access `name`. Like the store, this compares UTF-16 code units without Unicode normalization.
  */
-export function canAccessName(allowed: AllowedNames, name: string): boolean {
-  return canAccessPrefix(allowed, name) || allowed.names?.includes(name) === true;
+export function canAccessName(allowedNames: AllowedNames, name: string): boolean {
+  return canAccessPrefix(allowedNames, name) || allowedNames.names?.includes(name) === true;
 }
 
-/** Whether the caller can access every name that starts with `text`. */
-export function canAccessPrefix({ prefixes }: AllowedNames, text: string): boolean {
-  return prefixes.some((prefix) => text.startsWith(prefix));
+/** Whether the caller can access every name that starts with `namePrefix`. */
+export function canAccessPrefix({ prefixes }: AllowedNames, namePrefix: string): boolean {
+  return prefixes.some((prefix) => namePrefix.startsWith(prefix));
 }

@@ -79,7 +79,7 @@ const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d
 /** Milliseconds since the epoch. */
 export const timestamp = z.int().min(0).openapi({ example: 1_795_256_641_773 });
 /** A timestamp in a query string. Also accepts ISO 8601, which is easier to type. */
-export const since = z
+export const sinceQueryParam = z
   .preprocess(
     (text) => (typeof text === "string" && ISO_8601.test(text) ? Date.parse(text) : Number(text)),
     z
@@ -95,15 +95,15 @@ export const since = z
 export const duration = z.int().min(0);
 /** How long the client has waited. The service can't measure waits between requests. Maximum: 2,147,483,647. */
 export const waitedMs = z.int().min(0).max(2_147_483_647);
-export const mode = z.enum(["exclusive", "shared"]);
-export const kind = z.enum(["mutex", "readwrite", "semaphore"]);
-export const hash = z
+export const leaseMode = z.enum(["exclusive", "shared"]);
+export const lockKind = z.enum(["mutex", "readwrite", "semaphore"]);
+export const attemptHash = z
   .string()
   .regex(/^[0-9a-f]{40}$/)
   .describe(
     "The attempt's SHA-1 hash, in hex. It identifies a holder or waiter but can't be used as a credential.",
   );
-export const user = z
+export const jwtSubject = z
   .string()
   .describe("The `sub` claim in the requester's JWT. Unlike `metadata`, it's verified by the service.");
 export const holderQuery = z.string().trim().min(1).max(100).optional().openapi({
@@ -111,7 +111,7 @@ export const holderQuery = z.string().trim().min(1).max(100).optional().openapi(
     "Filter by holder. Matches a name from the holder's metadata (such as a hostname), its key's label, or the start of its hash.",
   example: "build-3",
 });
-export const outcome = z.enum(["released", "expired", "lost"]);
+export const releaseOutcome = z.enum(["released", "expired", "lost"]);
 
 export const metadata = z
   .unknown()

@@ -1,14 +1,14 @@
 import { z } from "@hono/zod-openapi";
 import {
+  attemptHash,
   duration,
   fence,
-  hash,
   holderQuery,
-  kind,
+  leaseMode,
+  lockKind,
   lockName,
-  mode,
   prefix,
-  since,
+  sinceQueryParam,
   timestamp,
 } from "./common-schemas.ts";
 import { freshnessFields, lockRow } from "./inspect.ts";
@@ -24,9 +24,9 @@ export const lockEvent = z
     name: lockName,
     actor: z.string().describe("Who sent the request: the API key's ID or the JWT's subject."),
     actorLabel: z.string().optional().describe("The key's label."),
-    kind: kind.optional(),
-    mode: mode.optional(),
-    holder: hash.optional(),
+    kind: lockKind.optional(),
+    mode: leaseMode.optional(),
+    holder: attemptHash.optional(),
     holderName: z
       .string()
       .optional()
@@ -45,7 +45,7 @@ export const historyQuery = z.strictObject({
   name: lockName.optional(),
   holder: holderQuery,
   prefix: prefix.optional(),
-  since: since.optional(),
+  since: sinceQueryParam.optional(),
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
 });
 
@@ -61,7 +61,7 @@ export const overviewQuery = z.strictObject({
 });
 
 /** Per-minute namespace statistics, limited to the available history. */
-export const overview = z
+export const overviewResponse = z
   .object({
     minutes: z.array(
       z.object({
@@ -77,7 +77,7 @@ export const overview = z
   })
   .openapi("Overview");
 
-const topTen = <T extends z.ZodType>(row: T) => z.array(row).max(10);
+const topTen = <T extends z.ZodType>(rowSchema: T) => z.array(rowSchema).max(10);
 
 const problemJob = z
   .object({

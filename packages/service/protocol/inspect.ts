@@ -1,18 +1,18 @@
 import { z } from "@hono/zod-openapi";
 import {
+  attemptHash,
   duration,
   fence,
-  hash,
   holderQuery,
-  kind,
+  jwtSubject,
   LIMITS,
   lockCursor,
+  lockKind,
   lockName,
   metadata,
   prefix,
   timestamp,
   token,
-  user,
   within,
 } from "./common-schemas.ts";
 
@@ -27,7 +27,7 @@ const sortAndFilterFields = {
     .describe(
       "The sort order: `name` (by name), `waiting` (longest queue first), `held` (longest held first), or `ends` (earliest expiry first). Defaults to `name` if a filter is set, and to unsorted otherwise. An unsorted list is exact, but each request runs its own database scan.",
     ),
-  kind: kind.optional(),
+  kind: lockKind.optional(),
   contains: z
     .string()
     .min(1)
@@ -41,7 +41,7 @@ const sortAndFilterFields = {
 /** Timestamps use the service's clock. */
 
 const holderFields = {
-  hash,
+  hash: attemptHash,
   mode: z.string(),
   metadata: metadata.optional(),
   actor: z
@@ -60,7 +60,7 @@ const holderFields = {
 const holder = z
   .object({
     ...holderFields,
-    user: user.optional(),
+    user: jwtSubject.optional(),
     issuer: z.string().optional().describe("The `iss` claim in the user's JWT."),
     fence,
     weight: z.int().min(1),
@@ -69,7 +69,7 @@ const holder = z
 
 const waiter = z
   .object({
-    hash,
+    hash: attemptHash,
     position: z.int().min(1),
     weight: z.int().min(1),
     mode: z.string(),
@@ -78,7 +78,7 @@ const waiter = z
       .string()
       .optional()
       .describe("Who is waiting through this service, if known: the key's label or the JWT's subject."),
-    user: user.optional(),
+    user: jwtSubject.optional(),
     since: timestamp,
     gone: z
       .boolean()
@@ -100,7 +100,7 @@ const nodeFields = {
   barredForMs: duration.describe("Time until the node can vote, or 0 if it isn't `barred`."),
 };
 
-export const nodes = z
+export const nodesResponse = z
   .object({
     nodes: z
       .array(z.object(nodeFields).openapi("Node"))
@@ -111,7 +111,7 @@ export const nodes = z
 const nodeVote = z
   .object({
     ...nodeFields,
-    holder: hash.optional().describe("The holder that the node voted for."),
+    holder: attemptHash.optional().describe("The holder that the node voted for."),
     fence: z.int().min(0).describe("The highest fencing token stored on the node, or 0 if there is none."),
   })
   .openapi("NodeVote");
@@ -119,7 +119,7 @@ const nodeVote = z
 export const inspection = z
   .object({
     name: lockName,
-    kind: kind.optional().describe("Omitted if the lock is unknown."),
+    kind: lockKind.optional().describe("Omitted if the lock is unknown."),
     hasSeveralIssuers: z
       .literal(true)
       .optional()
@@ -224,7 +224,7 @@ export const breakBody = z
     attemptId: token
       .optional()
       .describe("Identifies this call so that a retry doesn't force-release the next holder's lease."),
-    holder: hash
+    holder: attemptHash
       .optional()
       .describe(
         "Force-release only the holder with this hash, for example to free one semaphore permit. Default: all leases.",

@@ -3,7 +3,7 @@ import { z } from "@hono/zod-openapi";
 import { duration, fence, jobCursor, metadata, timestamp, within } from "./common-schemas.ts";
 import { job, nowField } from "./tasks.ts";
 
-const run = z
+const jobRun = z
   .object({
     id: z.string(),
     job,
@@ -75,7 +75,7 @@ export const jobHistory = z
       .describe(
         "Scheduled times when the job wasn't triggered, between or after the listed runs. Up to 100, newest first.",
       ),
-    runs: z.array(run).describe("Newest first."),
+    runs: z.array(jobRun).describe("Newest first."),
   })
   .openapi("JobHistory");
 
@@ -92,7 +92,7 @@ export const jobPage = z
         ...nowField,
         ...jobRecordFields,
         ...jobStatusFields,
-        runs: z.array(run),
+        runs: z.array(jobRun),
       }),
     ),
     cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
@@ -113,13 +113,13 @@ export const runAgainBody = z
   })
   .openapi("RunAgain");
 
-const state = z
+const reopenState = z
   .enum(["reopened", "succeeded", "running", "unknown"])
   .describe(
     "`reopened` means the occurrence will run the next time it's triggered. Other values explain why nothing changed.",
   );
 
-export const runAgainResponse = z.object({ state }).openapi("RanAgain");
+export const runAgainResponse = z.object({ state: reopenState }).openapi("RanAgain");
 
 const runIdFields = { job: z.string().min(1).max(256), occurrence: runAgainBody.shape.occurrence };
 
@@ -135,7 +135,9 @@ export const runManyAgainBody = z
 
 export const runManyAgainResponse = z
   .object({
-    runs: z.array(z.object({ ...runIdFields, state })).describe("In the same order as the request."),
+    runs: z
+      .array(z.object({ ...runIdFields, state: reopenState }))
+      .describe("In the same order as the request."),
   })
   .openapi("RanManyAgain");
 

@@ -5,9 +5,9 @@ import {
   duration,
   fence,
   LIMITS,
+  leaseMode,
   lockName,
-  mode,
-  outcome,
+  releaseOutcome,
   timestamp,
   token,
   ttlMs,
@@ -34,7 +34,7 @@ export const extendBody = z
   .strictObject({
     ...leaseIdFields,
     fence: fence.optional().describe("The lease's fencing token. Sending it saves a database round trip."),
-    mode: mode
+    mode: leaseMode
       .default("exclusive")
       .describe("The lease's mode, which is echoed in the response. Only used with `fence`."),
     ttlMs: ttlMs.default(30_000).describe("The new TTL, counted from now. Extending never shortens a lease."),
@@ -57,7 +57,7 @@ export const releaseBody = z
   })
   .openapi("Release", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", fence: 1_795_256_582_079_548 } });
 
-export const releaseResponse = z.object({ outcome }).openapi("Released");
+export const releaseResponse = z.object({ outcome: releaseOutcome }).openapi("Released");
 
 export const convertBody = z
   .strictObject({
@@ -65,7 +65,7 @@ export const convertBody = z
     fence: fence.describe(
       `The lease's fencing token. To check the mode without changing it, send ${MODE_CHECK_FENCE}. The response is then 409 "lost" unless the lease already has the requested mode.`,
     ),
-    mode: mode.describe("The new mode."),
+    mode: leaseMode.describe("The new mode."),
   })
   .openapi("Convert");
 
@@ -75,7 +75,8 @@ export const resizeBody = z
   .strictObject({ permits: within(LIMITS.permits), attemptId: token.optional() })
   .openapi("Resize");
 
-const leaseList = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.min).max(LIMITS.names.max);
+const leaseList = <T extends z.ZodType>(leaseSchema: T) =>
+  z.array(leaseSchema).min(LIMITS.names.min).max(LIMITS.names.max);
 
 const minFence = fence
   .optional()

@@ -129,7 +129,7 @@ export const WAIT_FIELDS = {
 } as const;
 
 /** Metadata fields that identify a client, most specific first. */
-const NAME_FIELDS = [
+const DISPLAY_NAME_FIELDS = [
   ...["host", "hostname", "worker", "instance", "pod", "machine"],
   ...["user", "actor", "service", "name", "id"],
 ];
@@ -139,7 +139,9 @@ const MAX_NAME_LENGTH = 60;
 export function displayNameFromMetadata(metadata: unknown): string | undefined {
   if (typeof metadata !== "object" || metadata === null) return toDisplayName(metadata);
   const fields = new Map(Object.entries(metadata).map(([name, value]) => [name.toLowerCase(), value]));
-  return NAME_FIELDS.map((name) => toDisplayName(fields.get(name))).find((text) => text !== undefined);
+  return DISPLAY_NAME_FIELDS.map((name) => toDisplayName(fields.get(name))).find(
+    (text) => text !== undefined,
+  );
 }
 
 function toDisplayName(value: unknown): string | undefined {

@@ -46,7 +46,7 @@ export type WakeUpsRequest = z.input<typeof leaseSchemas.wakeUpsBody>;
 /** Response listing a lock's holders and waiters. */
 export type InspectionBody = z.output<typeof inspectSchemas.inspection>;
 /** Response listing a quorum's databases. */
-export type NodesBody = z.output<typeof inspectSchemas.nodes>;
+export type NodesBody = z.output<typeof inspectSchemas.nodesResponse>;
 /** One entry in a lock listing. */
 export type LockRow = z.output<typeof inspectSchemas.lockRow>;
 /** Response containing one page of locks. */
@@ -54,7 +54,7 @@ export type LockPageBody = z.output<typeof inspectSchemas.lockPage>;
 /** Response containing lock history events. */
 export type HistoryBody = z.output<typeof history.history>;
 /** Response containing per-minute lock statistics. */
-export type OverviewBody = z.output<typeof history.overview>;
+export type OverviewBody = z.output<typeof history.overviewResponse>;
 /** Request body for force releasing a lock. */
 export type BreakRequest = z.input<typeof inspectSchemas.breakBody>;
 /** Response to force releasing a lock. */

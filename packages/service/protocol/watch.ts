@@ -1,20 +1,20 @@
 import { z } from "@hono/zod-openapi";
 import { wakeChannel } from "./acquire.ts";
-import { fence, hash, lockName, metadata, timestamp, user } from "./common-schemas.ts";
+import { attemptHash, fence, jwtSubject, lockName, metadata, timestamp } from "./common-schemas.ts";
 
-const names = z
+const watchedNames = z
   .array(lockName)
   .min(1)
   .max(1000)
   .describe("The lock names. Locks that the key can't access are omitted from the response.");
 
 export const watchOnceBody = z
-  .strictObject({ names })
+  .strictObject({ names: watchedNames })
   .openapi("WatchOnce", { example: { names: ["document:1", "document:2"] } });
 
 export const watchBody = z
   .strictObject({
-    names,
+    names: watchedNames,
     channel: wakeChannel
       .optional()
       .describe("Also stream this channel's wake-ups. Requires the `locks:acquire` scope."),
@@ -22,8 +22,8 @@ export const watchBody = z
   .openapi("Watch", { example: { names: ["document:1", "document:2"] } });
 
 const participantFields = {
-  hash,
-  user: user.optional(),
+  hash: attemptHash,
+  user: jwtSubject.optional(),
   isYou: z.boolean().describe("Whether this is the user identified by your JWT."),
   mode: z.string(),
   metadata: metadata.optional(),

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
-import { AS_OPERATOR, testApp, WAIT_OPTIONS } from "./test-service.ts";
+import { OPERATOR_REQUEST_INIT, testApp, WAIT_OPTIONS } from "./test-service.ts";
 
 const { app } = testApp();
 
@@ -16,7 +16,7 @@ test.each([
   "the $path stream closes when the client disconnects, even after garbage collection",
   async ({ method, path, body }) => {
     const client = new AbortController();
-    const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
+    const headers = { ...OPERATOR_REQUEST_INIT.headers, "content-type": "application/json" };
     const response = await app.request(path, { method, headers, body, signal: client.signal });
     expect(response.status).toBe(200);
     const ended = vi.fn();

@@ -1,4 +1,4 @@
-import { replay, type StoredResponse } from "@holdfast/sdk/internal";
+import { replayResponse, type StoredResponse } from "@holdfast/sdk/internal";
 import { afterEach, expect, test, vi } from "vitest";
 import { expectProblem, type RecordingClient, recordingClient, testService } from "./test-service.ts";
 
@@ -86,7 +86,7 @@ test.each([
 
 test("replay ignores unknown fields in a response stored by a newer version", async () => {
   const kept = { status: 201, headers: [["content-type", "text/plain"]], text: "done", trailers: [] };
-  const response = await replay(kept as unknown as StoredResponse, new Request("http://app"));
+  const response = await replayResponse(kept as unknown as StoredResponse, new Request("http://app"));
   expect([response.status, await response.text()]).toEqual([201, "done"]);
 });
 
@@ -101,8 +101,8 @@ test.each([
       status: 409,
       message: expect.stringMatching(message),
     });
-    await expect(replay(kept as unknown as StoredResponse, new Request("http://app"))).rejects.toEqual(
-      refused,
-    );
+    await expect(
+      replayResponse(kept as unknown as StoredResponse, new Request("http://app")),
+    ).rejects.toEqual(refused);
   },
 );

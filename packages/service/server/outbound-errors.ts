@@ -1,5 +1,10 @@
 import { systemClock } from "@holdfast/sdk";
-import { cloudflareError, networkFailure, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
+import {
+  describeCloudflareError,
+  networkFailure,
+  raceTimeout,
+  withExplanation,
+} from "@holdfast/sdk/internal";
 
 // Describes failures of the service's outgoing requests. A description never includes the URL or quotes a response
 // body. It may include the platform's error text. That text is logged, but `Problem` removes it from the message that
@@ -13,7 +18,7 @@ const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's co
 
 /** Cloudflare's error pages are smaller than this and arrive with their headers. */
 const MAX_BODY_LENGTH = 16_384;
-const BODY_WAIT_MS = 1000;
+const BODY_READ_TIMEOUT_MS = 1000;
 
 /** Consumes the body. */
 export async function describeResponse({ status, body }: Response): Promise<string> {
@@ -22,7 +27,7 @@ export async function describeResponse({ status, body }: Response): Promise<stri
 
 /** Returns "" unless the text is from one of Cloudflare's error pages. */
 export function describeErrorPage(text: string): string {
-  return cloudflareError(text, SAME_ZONE_FIX);
+  return describeCloudflareError(text, SAME_ZONE_FIX);
 }
 
 /** Describes an error thrown by `fetch`, without anything that the request contained. */
@@ -35,14 +40,14 @@ async function readBodyPrefix(body: ReadableStream<Uint8Array>): Promise<string>
   const reader = body.getReader();
   const decoder = new TextDecoder();
   let text = "";
-  const read = async () => {
+  const readChunks = async () => {
     while (text.length < MAX_BODY_LENGTH) {
       const { done, value } = await reader.read();
       if (done) return;
       text += decoder.decode(value, { stream: true });
     }
   };
-  await raceTimeout(systemClock, BODY_WAIT_MS, read(), undefined).catch(() => {});
+  await raceTimeout(systemClock, BODY_READ_TIMEOUT_MS, readChunks(), undefined).catch(() => {});
   reader.cancel().catch(() => {});
   return text;
 }

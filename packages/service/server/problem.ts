@@ -14,7 +14,7 @@ export interface ProblemExtras {
 }
 
 /** Errors where a quick retry may succeed. */
-const RETRYABLE_CODES = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
+const RETRYABLE_CODE_PATTERN = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
 /**
  * Matches the platform's error text in a message. That text always comes after "the connection failed" or "the request
@@ -57,14 +57,14 @@ export class Problem extends Error {
       status,
       headers: {
         "content-type": "application/problem+json",
-        ...(RETRYABLE_CODES.test(code) && { "retry-after": "1" }),
+        ...(RETRYABLE_CODE_PATTERN.test(code) && { "retry-after": "1" }),
         ...extras.headers,
       },
     });
   }
 }
 
-export function unprocessable(errors: readonly FieldError[]): Problem {
+export function validationProblem(errors: readonly FieldError[]): Problem {
   const detail = errors.map((error) => `${error.field}: ${error.detail}`).join(" ");
   return new Problem("invalid-argument", detail, { members: { errors: [...errors] } });
 }

@@ -15,6 +15,6 @@ export type Labels = Readonly<Record<string, string>>;
 
 /** No escaping needed: tenants use `a-z 0-9 -`, nodes use `A-Z a-z 0-9 _ . : -`, and other values are fixed. */
 export function formatSample(metric: string, labels: Labels, value: number): string {
-  const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
-  return `${metric}{${pairs.join(",")}} ${value}`;
+  const labelPairs = Object.entries(labels).map(([label, labelValue]) => `${label}="${labelValue}"`);
+  return `${metric}{${labelPairs.join(",")}} ${value}`;
 }

@@ -4,8 +4,8 @@ import type { ExecutionContext, Hono } from "hono";
 import { afterAll, beforeAll, expect, vi } from "vitest";
 import type { AuditEntry, CreatedKey, CreateKeyRequest, LeaseBody } from "../protocol/index.ts";
 import { lockService } from "./app/lock-service.ts";
-import { type EventInput, record } from "./history/record.ts";
-import { Batch } from "./instance/batch.ts";
+import { type EventInput, recordEvents } from "./history/record.ts";
+import { CommandBatch } from "./instance/batch.ts";
 import type { ServiceContext } from "./instance/context.ts";
 import { getService } from "./instance/service.ts";
 import { forTenant, type TenantContext } from "./instance/tenant.ts";
@@ -28,7 +28,7 @@ export const WAIT_OPTIONS = { timeout: 20_000, interval: 50 };
 export function testService(): TestService {
   let engine: RunningEngine | undefined;
   let gateway: Gateway;
-  let serviceCount = 0;
+  let namespaceCount = 0;
   beforeAll(async () => {
     engine = await realRedis()?.start();
     gateway = await startGateway({ port: 0, faults: true, adminToken: "admin-token", ...engine });
@@ -43,7 +43,7 @@ export function testService(): TestService {
     },
     options: () => ({
       redis: { url: gateway.url, token: "local-token" },
-      namespace: `test-${++serviceCount}`,
+      namespace: `test-${++namespaceCount}`,
       operatorKey: OPERATOR_KEY,
     }),
   };
@@ -73,7 +73,7 @@ export function createExecutionContext(backgroundTasks: Promise<unknown>[]): Exe
 }
 
 /** For streaming requests. */
-export const AS_OPERATOR = { headers: { authorization: `Bearer ${OPERATOR_KEY}` } };
+export const OPERATOR_REQUEST_INIT = { headers: { authorization: `Bearer ${OPERATOR_KEY}` } };
 
 export async function send(
   app: Hono,
@@ -203,7 +203,7 @@ export function lockApp(options: LockServiceOptions): LockApp {
     get context() {
       const service = getService(options);
       return forTenant(
-        { service, db: new Batch(service), waitUntil() {}, onEvent: options.onEvent },
+        { service, db: new CommandBatch(service), waitUntil() {}, onEvent: options.onEvent },
         undefined,
       );
     },
@@ -217,14 +217,14 @@ export function lockApp(options: LockServiceOptions): LockApp {
         principal: { id: "tester", via: "key", ...principal },
         arrivedAt: performance.now(),
       };
-      const get = (name: string) => variables[name];
+      const getVariable = (name: string) => variables[name];
       const context = {
         var: variables,
-        get,
+        get: getVariable,
         set() {},
         executionCtx: createExecutionContext(backgroundTasks),
       };
-      record(context as unknown as ServiceContext, events);
+      recordEvents(context as unknown as ServiceContext, events);
       await Promise.all(backgroundTasks);
     },
   };
@@ -245,13 +245,16 @@ export interface RecordingClient {
 }
 
 /** All callers share this list, because a log line can't be attributed to one caller. */
-const logged: string[] = [];
+const loggedLines: string[] = [];
 
 export function recordingClient(options: LockServiceOptions): RecordingClient {
-  const output: string[] = [];
-  const capture = (...parts: unknown[]) => void output.push(parts.map(format).join(" "));
+  const capturedOutput: string[] = [];
+  const capture = (...logArguments: unknown[]) =>
+    void capturedOutput.push(logArguments.map(formatLogArgument).join(" "));
   for (const level of ["log", "info", "warn", "error", "debug"] as const)
-    vi.spyOn(console, level).mockImplementation((...parts) => void logged.push(parts.map(format).join(" ")));
+    vi.spyOn(console, level).mockImplementation(
+      (...logArguments) => void loggedLines.push(logArguments.map(formatLogArgument).join(" ")),
+    );
   const app: Hono = lockService({ ...options, onEvent: capture });
   const call = async (method: string, path: string, request?: TestRequest): Promise<TestResponse> => {
     const response = await sendAndWait(app, method, `https://locks.example${path}`, request);
@@ -265,19 +268,20 @@ export function recordingClient(options: LockServiceOptions): RecordingClient {
       const body = { label: "test", scopes: ["locks:acquire", "locks:read"], ...overrides };
       const response = await call("POST", "/v1/keys", { token, body });
       expect(response.json).toMatchObject({ key: expect.any(String) });
-      output.pop(); // Only this response may contain the key.
+      capturedOutput.pop(); // Only this response may contain the key.
       return response.json;
     },
     audit: async (request) => (await call("GET", "/v1/audit", request)).json.entries,
     expectNoLeaks(...secrets) {
-      expect(output.length).toBeGreaterThan(0);
+      expect(capturedOutput.length).toBeGreaterThan(0);
       for (const secret of secrets)
-        expect([...output, ...logged].filter((text) => text.includes(secret))).toEqual([]);
+        expect([...capturedOutput, ...loggedLines].filter((text) => text.includes(secret))).toEqual([]);
     },
   };
 }
 
-function format(part: unknown): string {
-  if (part instanceof Error) return `${part.stack}${part.cause === undefined ? "" : format(part.cause)}`;
-  return typeof part === "string" ? part : JSON.stringify(part);
+function formatLogArgument(logArgument: unknown): string {
+  if (logArgument instanceof Error)
+    return `${logArgument.stack}${logArgument.cause === undefined ? "" : formatLogArgument(logArgument.cause)}`;
+  return typeof logArgument === "string" ? logArgument : JSON.stringify(logArgument);
 }

@@ -2,25 +2,29 @@ import { bufferBody } from "@holdfast/sdk/internal";
 import type { z } from "@hono/zod-openapi";
 import type { MiddlewareHandler } from "hono";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
-import { misconfigured, Problem, unprocessable } from "./problem.ts";
+import { misconfigured, Problem, validationProblem } from "./problem.ts";
 
 /** Validation errors name fields but never echo values, which may be secret. */
 
 /** A missing body is treated as `{}`. */
 export async function readBody<T extends z.ZodType>(request: Request, schema: T): Promise<z.output<T>> {
   const bytes = await request.arrayBuffer();
-  const type = request.headers.get("content-type");
-  if (bytes.byteLength > 0 && type !== null && !/^application\/(?:[\w.+-]+\+)?json\s*(?:;|$)/i.test(type))
+  const contentType = request.headers.get("content-type");
+  if (
+    bytes.byteLength > 0 &&
+    contentType !== null &&
+    !/^application\/(?:[\w.+-]+\+)?json\s*(?:;|$)/i.test(contentType)
+  )
     throw new Problem("unsupported-media-type", "Send the header Content-Type: application/json.");
-  return check(schema, bytes.byteLength === 0 ? {} : parseJson(bytes), "body");
+  return parseOrThrow(schema, bytes.byteLength === 0 ? {} : parseJson(bytes), "body");
 }
 
-let utf8: TextDecoder | undefined;
+let utf8Decoder: TextDecoder | undefined;
 
 function parseJson(bytes: ArrayBuffer): unknown {
   try {
-    utf8 ??= new TextDecoder("utf-8", { fatal: true, ignoreBOM: false });
-    return JSON.parse(utf8.decode(bytes));
+    utf8Decoder ??= new TextDecoder("utf-8", { fatal: true, ignoreBOM: false });
+    return JSON.parse(utf8Decoder.decode(bytes));
   } catch {
     throw new Problem("malformed-json", "The body must be a single JSON value encoded as UTF-8.");
   }
@@ -33,18 +37,18 @@ export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output
     const values = searchParams.getAll(key);
     return [key, values.length === 1 ? values[0] : values];
   });
-  return check(schema, Object.fromEntries(entries), "query");
+  return parseOrThrow(schema, Object.fromEntries(entries), "query");
 }
 
 /**
  * @param rootField - The field name for errors that apply to the entire value.
  * @param toProblem - Default: a 422 listing all invalid fields.
  */
-export function check<T extends z.ZodType>(
+export function parseOrThrow<T extends z.ZodType>(
   schema: T,
   value: unknown,
   rootField: string,
-  toProblem: (errors: readonly FieldError[]) => Problem = unprocessable,
+  toProblem: (errors: readonly FieldError[]) => Problem = validationProblem,
 ): z.output<T> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
@@ -52,10 +56,10 @@ export function check<T extends z.ZodType>(
 }
 
 /** @throws Problem `misconfigured`, listing the option's invalid settings but not their values. */
-export function checkOption<T extends z.ZodType>(schema: T, value: unknown, option: string): z.output<T> {
-  return check(schema, value, "value", (errors) => {
+export function checkOption<T extends z.ZodType>(schema: T, value: unknown, optionName: string): z.output<T> {
+  return parseOrThrow(schema, value, "value", (errors) => {
     const messages = errors.slice(0, 5).map(({ field, detail }) => `[${field}] ${detail}`);
-    return misconfigured(`${option} is invalid: ${messages.join(" ")}`);
+    return misconfigured(`${optionName} is invalid: ${messages.join(" ")}`);
   });
 }
 
@@ -71,11 +75,11 @@ function fieldErrors(
       return { field: [...path, truncatedKey].join("."), detail: "is not a known field." };
     });
   const closestIssues = issue.code === "invalid_union" ? closestVariant(issue.errors) : undefined;
-  if (closestIssues) return closestIssues.flatMap((inner) => fieldErrors(inner, rootField, path));
+  if (closestIssues) return closestIssues.flatMap((innerIssue) => fieldErrors(innerIssue, rootField, path));
   // A non-numeric query parameter is coerced to NaN. Replace zod's "received NaN", since the caller never sent that.
-  const isNumber = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
+  const keepsZodMessage = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
   const field = path.length > 0 ? path.join(".") : rootField;
-  return [{ field, detail: isNumber ? `${issue.message}.` : "must be a number." }];
+  return [{ field, detail: keepsZodMessage ? `${issue.message}.` : "must be a number." }];
 }
 
 /** Picks the closest union variant among those that share a field with the value. */
@@ -87,8 +91,8 @@ function closestVariant(variants: readonly z.core.$ZodIssue[][]): z.core.$ZodIss
 
 /** @throws Problem `body-too-large`, before anything reads the body. */
 export const bodyLimit: MiddlewareHandler = async (c, next) => {
-  const length = readLength(c.req.raw) ?? (await bufferBody(c, LIMITS.bodyBytes))?.length;
-  if (length === undefined || length > LIMITS.bodyBytes)
+  const bodyLength = readContentLength(c.req.raw) ?? (await bufferBody(c, LIMITS.bodyBytes))?.length;
+  if (bodyLength === undefined || bodyLength > LIMITS.bodyBytes)
     throw new Problem("body-too-large", `The request body exceeds ${LIMITS.bodyBytes} bytes.`);
   await next();
 };
@@ -102,19 +106,19 @@ const MAX_DRAIN_BYTES = 64 * 1_048_576;
 export const drainRejectedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();
-  if (c.res.ok || (readLength(request) ?? MAX_DRAIN_BYTES) <= LIMITS.bodyBytes || request.body?.locked)
+  if (c.res.ok || (readContentLength(request) ?? MAX_DRAIN_BYTES) <= LIMITS.bodyBytes || request.body?.locked)
     return;
   const reader = request.body?.getReader();
-  for (let size = 0; size <= MAX_DRAIN_BYTES; ) {
+  for (let drainedBytes = 0; drainedBytes <= MAX_DRAIN_BYTES; ) {
     const chunk = await reader?.read().catch(() => undefined);
     if (chunk === undefined || chunk.done) return;
-    size += chunk.value.length;
+    drainedBytes += chunk.value.length;
   }
 };
 
 /** Returns the declared body length: `undefined` if unknown, or 0 if there's no body. */
-function readLength({ method, headers }: Request): number | undefined {
+function readContentLength({ method, headers }: Request): number | undefined {
   if (headers.has("transfer-encoding")) return undefined;
-  const length = headers.get("content-length");
-  return length === null && !["GET", "HEAD"].includes(method) ? undefined : Number(length);
+  const bodyLength = headers.get("content-length");
+  return bodyLength === null && !["GET", "HEAD"].includes(method) ? undefined : Number(bodyLength);
 }

@@ -12,7 +12,7 @@ import {
 import { TOKEN } from "../../support/fixture.ts";
 import { startTcpProxy, type TcpProxy } from "../../support/tcp-proxy.ts";
 
-/** `client → toGateway → gateway → redis-server`: real processes dedicated to one test. */
+/** `client → gatewayProxy → gateway → redis-server`: real processes dedicated to one test. */
 export interface ChaosFixture extends AsyncDisposable {
   readonly server: RedisServer;
   /** The gateway URL for clients. */

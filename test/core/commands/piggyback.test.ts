@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { supportsWork, tryAcquireWith } from "../../../packages/sdk/core/calls/piggyback.ts";
-import { workScripts } from "../../../packages/sdk/core/commands/piggyback.ts";
+import { supportsPiggyback, tryAcquireWithPiggyback } from "../../../packages/sdk/core/calls/piggyback.ts";
+import { createPiggybackRunner } from "../../../packages/sdk/core/commands/piggyback.ts";
 import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 onEveryEngine("combining a job's script with the acquire request", (fixture) => {
-  it("tryAcquireWith returns no lease and sends no further request if the script skips the lock", async () => {
+  it("tryAcquireWithPiggyback returns no lease and sends no further request if the script skips the lock", async () => {
     const names: string[] = [];
     const skipping: Store = {
       async run(script, _keys, _args, options) {
@@ -16,17 +16,20 @@ onEveryEngine("combining a job's script with the acquire request", (fixture) => 
     };
     const locks = createLocks({ store: skipping });
     const script = { name: "work", source: "", digest: "", keyLockingDigest: "" };
-    const taken = await tryAcquireWith(locks, fixture.name(), {}, (...acquire) =>
-      workScripts(skipping, "holdfast", undefined).acquire({ script, keys: [], args: [] }, ...acquire),
+    const taken = await tryAcquireWithPiggyback(locks, fixture.name(), {}, (...acquire) =>
+      createPiggybackRunner(skipping, "holdfast", undefined).acquire(
+        { script, keys: [], args: [] },
+        ...acquire,
+      ),
     );
     await locks.close();
     expect(taken).toEqual({ lease: null, work: "the result" });
     expect(names).toEqual(["work"]);
   });
 
-  it("supportsWork is true for a shallow copy of single-database locks, and false for a quorum", () => {
+  it("supportsPiggyback is true for a shallow copy of single-database locks, and false for a quorum", () => {
     const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN }));
-    expect(supportsWork({ ...fixture.client().locks })).toBe(true);
-    expect(supportsWork(createLocks({ store: quorumStore(nodes) }))).toBe(false);
+    expect(supportsPiggyback({ ...fixture.client().locks })).toBe(true);
+    expect(supportsPiggyback(createLocks({ store: quorumStore(nodes) }))).toBe(false);
   });
 });

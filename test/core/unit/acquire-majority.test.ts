@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { type ManualClock, manualClock } from "../../../packages/dev/testing/index.ts";
 import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
-import { mutex, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/target.ts";
 import type { QuorumOptions } from "../../../packages/sdk/core/quorum/options.ts";
 import { quorumStore } from "../../../packages/sdk/core/quorum/quorum-store.ts";
 import type { Reply, Store } from "../../../packages/sdk/core/store/store.ts";
@@ -48,7 +48,7 @@ const barred =
 function take(nodes: readonly Scripted[], options: QuorumOptions = {}, signal?: AbortSignal) {
   const { commands } = storeConnection(quorumStore(nodes.map(node), options), "test");
   const claim = { attempt: "attempt", owner: "owner" };
-  return commands.acquire(mutex("a"), claim, { ...UNQUEUED, ttlMs: 1000 }, "try", 0, { signal });
+  return commands.acquire(mutex("a"), claim, { ...UNQUEUED_TERMS, ttlMs: 1000 }, "try", 0, { signal });
 }
 
 /** Flushes promises that don't depend on a timer. */
@@ -95,7 +95,7 @@ it("acquireAll on a quorum gives all locks the same fencing token and writes it 
   );
   const { commands } = storeConnection(quorumStore(nodes), "test");
   const claim = { attempt: "attempt", owner: "owner" };
-  const reply = await commands.acquireAll(["x", "y"], claim, { ...UNQUEUED, ttlMs: 1000 }, {});
+  const reply = await commands.acquireAll(["x", "y"], claim, { ...UNQUEUED_TERMS, ttlMs: 1000 }, {});
   expect(reply).toMatchObject({ status: "granted", fences: [9, 9] });
   expect(raised).toEqual(Array(3).fill(["9", "9"]));
 });

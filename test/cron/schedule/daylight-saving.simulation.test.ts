@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveTime } from "../../../packages/sdk/cron/schedule/derive-time.ts";
+import { deriveScheduledTime } from "../../../packages/sdk/cron/schedule/derive-time.ts";
 import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
 const DAY_MS = 86_400_000;
@@ -80,19 +80,19 @@ describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZo
         // The allowed clock error, and a delay of up to half the interval.
         const skew = Math.min(skewMs, (at - previous) / 4, (next - at) / 4);
         const delivered = at + wrong * skew + late * ((next - at) / 4);
-        expect(deriveTime(schedule, Math.ceil(delivered), skewMs)).toBe(at);
+        expect(deriveScheduledTime(schedule, Math.ceil(delivered), skewMs)).toBe(at);
       }),
       { numRuns: 30 },
     );
   });
 });
 
-it("parseSchedule accepts a seconds field and @daily, and deriveTime rounds up only near the next run", () => {
+it("parseSchedule accepts a seconds field and @daily, and deriveScheduledTime rounds up only near the next run", () => {
   const at = Date.UTC(2026, 0, 1, 12);
   expect(parseSchedule("*/10 * * * * *").after(at)).toBe(at + 10_000);
   expect(parseSchedule("@daily", { timeZone: "Europe/Berlin" }).after(at)).toBe(Date.UTC(2026, 0, 1, 23));
-  expect(deriveTime(parseSchedule("* * * * *"), at + 31_000, 60_000)).toBe(at);
-  expect(deriveTime(parseSchedule("* * * * *"), at + 45_000, 60_000)).toBe(at + 60_000);
+  expect(deriveScheduledTime(parseSchedule("* * * * *"), at + 31_000, 60_000)).toBe(at);
+  expect(deriveScheduledTime(parseSchedule("* * * * *"), at + 45_000, 60_000)).toBe(at + 60_000);
 });
 
 /** One minute's wall-clock time in a zone, as the platform reports it. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { writeScripts } from "../../../scripts/lua/generate.ts";
-import { isInClone } from "../../support/build-releases.ts";
+import { isCommitInClone } from "../../support/build-releases.ts";
 import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
@@ -16,7 +16,7 @@ const MIN_PASSED = 1000;
 
 const [release = BASELINE, ...paths] = process.argv.slice(2);
 const commit = RELEASE_COMMITS[release as ReleaseName] ?? release;
-if (!isInClone(commit))
+if (!isCommitInClone(commit))
   throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
 const isWholeCheck = commit === BASELINE && paths.length === 0;
 

@@ -1,18 +1,18 @@
 import { expect, it } from "vitest";
 import { eventually } from "../../core/waiting/support.ts";
-import { locksOf, whereVersionsMeet } from "../../support/mixed-versions.ts";
+import { forEachVersionPair, locksOf } from "../../support/mixed-versions.ts";
 
 // On a busy machine, a client may claim its grant late.
 const WAIT = { waitMs: 50_000, claimMs: 5000 };
 
-whereVersionsMeet(
+forEachVersionPair(
   "a read/write lock shared between two Holdfast versions",
-  (f, { first, second, opens, mayWait }) => {
+  (f, { first, second, allowingRejection, mayWait }) => {
     it("readers can share it, but a reader and a writer from different versions exclude each other", async () => {
       const name = f.name();
       const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
       const reader = await before.read.acquire({ ttlMs: 60_000 });
-      await opens(async () => {
+      await allowingRejection(async () => {
         expect(await after.write.tryAcquire()).toBeNull();
         const other = await after.read.tryAcquire();
         if (!mayWait) expect(other).not.toBeNull();
@@ -21,7 +21,7 @@ whereVersionsMeet(
         expect(await other.release()).toBe("released");
       });
       const writer = await before.upgrade(reader);
-      await opens(async () => {
+      await allowingRejection(async () => {
         expect(await after.read.tryAcquire()).toBeNull();
       });
       expect(await writer.release()).toBe("released");
@@ -29,15 +29,15 @@ whereVersionsMeet(
   },
 );
 
-whereVersionsMeet(
+forEachVersionPair(
   "a semaphore shared between two Holdfast versions",
-  (f, { first, second, opens, mayWait }) => {
+  (f, { first, second, allowingRejection, mayWait }) => {
     it("permits held by both versions count toward the same limit", async () => {
       const name = f.name();
       const before = locksOf(first, f).semaphore(name, { permits: 3 });
       const after = locksOf(second, f).semaphore(name, { permits: 3 });
       const two = await before.acquire({ weight: 2, ttlMs: 60_000 });
-      await opens(async () => {
+      await allowingRejection(async () => {
         expect(await after.tryAcquire({ weight: 2 })).toBeNull();
         const one = await after.tryAcquire({ ttlMs: 60_000 });
         if (!mayWait) expect(one).not.toBeNull();
@@ -53,7 +53,7 @@ whereVersionsMeet(
       const name = f.name();
       const before = locksOf(first, f).semaphore(name, { permits: 1 });
       const held = await before.acquire({ ttlMs: 60_000 });
-      await opens(async () => {
+      await allowingRejection(async () => {
         const after = locksOf(second, f).semaphore(name, { permits: 1 });
         await after.resize(2);
         // A client with the old number of permits gets none.
@@ -73,7 +73,7 @@ whereVersionsMeet(
       const held = await before.acquire({ ttlMs: 60_000 });
       const waiting = before.acquire(WAIT);
       await eventually(async () => (await locksOf(first, f).inspect(name)).waiting, 1);
-      await opens(async () => {
+      await allowingRejection(async () => {
         const broke = await locksOf(second, f).forceRelease(name);
         if (!mayWait) expect(broke).toBe(true);
       });
@@ -86,58 +86,64 @@ whereVersionsMeet(
   },
 );
 
-whereVersionsMeet("an acquireAll lease from another Holdfast version", (f, { first, second, opens }) => {
-  it("blocks each of its locks, and can be adopted, extended, and released as one lease", async () => {
-    const [a, b, c] = [f.name(), f.name(), f.name()];
-    const [before, after] = [locksOf(first, f), locksOf(second, f)];
-    const lease = await before.acquireAll([a, b], { ttlMs: 60_000 });
-    await opens(async () => {
-      expect(await after.tryAcquire(a)).toBeNull();
-      await expect(after.acquireAll([c, b], { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
-      const free = await after.acquire(c, { waitMs: 0 });
-      await free.release();
-      const adopted = after.adopt(JSON.parse(JSON.stringify(lease)));
-      expect(adopted.names).toEqual([a, b].sort());
-      expect(await adopted.extend()).toBeGreaterThan(0);
-      expect(await adopted.release()).toBe("released");
-      const next = await after.acquireAll([b, a, c]);
-      expect(next.fence).toBeGreaterThan(lease.fence);
-      expect(await before.tryAcquire(b)).toBeNull();
-      await next.release();
-    });
-    await lease.release();
-  });
-});
-
-whereVersionsMeet("a latch shared between two Holdfast versions", (f, { first, second, opens }) => {
-  it("both versions can count it down to zero, and a repeated attemptId counts only once", async () => {
-    const name = f.name();
-    const before = locksOf(first, f).latch(name, { count: 3 });
-    const after = locksOf(second, f).latch(name, { count: 3 });
-    const attemptId = "delivery:42";
-    expect(await before.countDown(1, { attemptId })).toBe(2);
-    const opened = before.wait({ waitMs: 15_000 });
-    await opens(async () => {
-      expect(await after.remaining()).toBe(2);
-      expect(await after.countDown(1, { attemptId })).toBe(2);
-      await expect(locksOf(second, f).latch(name, { count: 4 }).countDown()).rejects.toMatchObject({
-        code: "kind-mismatch",
+forEachVersionPair(
+  "an acquireAll lease from another Holdfast version",
+  (f, { first, second, allowingRejection }) => {
+    it("blocks each of its locks, and can be adopted, extended, and released as one lease", async () => {
+      const [a, b, c] = [f.name(), f.name(), f.name()];
+      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const lease = await before.acquireAll([a, b], { ttlMs: 60_000 });
+      await allowingRejection(async () => {
+        expect(await after.tryAcquire(a)).toBeNull();
+        await expect(after.acquireAll([c, b], { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
+        const free = await after.acquire(c, { waitMs: 0 });
+        await free.release();
+        const adopted = after.adopt(JSON.parse(JSON.stringify(lease)));
+        expect(adopted.names).toEqual([a, b].sort());
+        expect(await adopted.extend()).toBeGreaterThan(0);
+        expect(await adopted.release()).toBe("released");
+        const next = await after.acquireAll([b, a, c]);
+        expect(next.fence).toBeGreaterThan(lease.fence);
+        expect(await before.tryAcquire(b)).toBeNull();
+        await next.release();
       });
-      expect(await after.countDown(1)).toBe(1);
-      expect(await before.remaining()).toBe(1);
-      expect(await after.countDown(1)).toBe(0);
-      await after.wait({ waitMs: 0 });
+      await lease.release();
     });
-    await before.countDown(3);
-    await opened;
-    await opens(async () => {
-      expect(await after.remaining()).toBe(0);
-    });
-  });
+  },
+);
 
-  it("tryAcquire rejects with kind-mismatch if the other version uses the name for a latch", async () => {
-    const name = f.name();
-    await locksOf(first, f).latch(name, { count: 2 }).countDown();
-    await expect(locksOf(second, f).tryAcquire(name)).rejects.toMatchObject({ code: "kind-mismatch" });
-  });
-});
+forEachVersionPair(
+  "a latch shared between two Holdfast versions",
+  (f, { first, second, allowingRejection }) => {
+    it("both versions can count it down to zero, and a repeated attemptId counts only once", async () => {
+      const name = f.name();
+      const before = locksOf(first, f).latch(name, { count: 3 });
+      const after = locksOf(second, f).latch(name, { count: 3 });
+      const attemptId = "delivery:42";
+      expect(await before.countDown(1, { attemptId })).toBe(2);
+      const opened = before.wait({ waitMs: 15_000 });
+      await allowingRejection(async () => {
+        expect(await after.remaining()).toBe(2);
+        expect(await after.countDown(1, { attemptId })).toBe(2);
+        await expect(locksOf(second, f).latch(name, { count: 4 }).countDown()).rejects.toMatchObject({
+          code: "kind-mismatch",
+        });
+        expect(await after.countDown(1)).toBe(1);
+        expect(await before.remaining()).toBe(1);
+        expect(await after.countDown(1)).toBe(0);
+        await after.wait({ waitMs: 0 });
+      });
+      await before.countDown(3);
+      await opened;
+      await allowingRejection(async () => {
+        expect(await after.remaining()).toBe(0);
+      });
+    });
+
+    it("tryAcquire rejects with kind-mismatch if the other version uses the name for a latch", async () => {
+      const name = f.name();
+      await locksOf(first, f).latch(name, { count: 2 }).countDown();
+      await expect(locksOf(second, f).tryAcquire(name)).rejects.toMatchObject({ code: "kind-mismatch" });
+    });
+  },
+);

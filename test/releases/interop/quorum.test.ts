@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages/sdk/core/index.ts";
 import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/nodes.ts";
-import { CAPACITY, contend } from "../../support/contention.ts";
+import { LOCK_CAPACITY, runContention } from "../../support/contention.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
+import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
 
 const maxTtlMs = 5000;
 const patient = { timeout: 45_000, interval: 50 };
@@ -23,7 +23,7 @@ function clientOf(
 }
 
 describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
-  describe.each(meetings)("%s", (order, { first, second, opens }) => {
+  describe.each(versionPairs)("%s", (order, { first, second, allowingRejection }) => {
     const namespace = order.replaceAll(/\W+/g, "-");
 
     it("both versions can use a quorum that one initialized, and only one holds the lock at a time", async () => {
@@ -31,7 +31,7 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
       await first.core.foundQuorum(storesOf(first, f), { namespace, nodeTimeoutMs: 10_000 });
       const [before, after] = [clientOf(first, f, namespace), clientOf(second, f, namespace)];
       const lease = await before.locks.acquire(name, { ttlMs: 30_000, metadata: "a" });
-      await opens(async () => {
+      await allowingRejection(async () => {
         const health = await after.store.health(namespace);
         expect(health.map(({ state }) => state)).toEqual(["voting", "voting", "voting"]);
         expect(await after.locks.tryAcquire(name)).toBeNull();
@@ -57,7 +57,7 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
       await lease.release();
       await f.nodes[0]?.restart();
       expect(await before.store.health(namespace)).toMatchObject([{ state: "barred" }, {}, {}]);
-      await opens(async () => {
+      await allowingRejection(async () => {
         expect(await after.store.health(namespace)).toMatchObject([
           { state: "barred" },
           { state: "voting" },
@@ -78,10 +78,12 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
     async (release) => {
       const namespace = `contended-${release.name}`.replaceAll(" ", "-");
       await release.core.foundQuorum(storesOf(release, f), { namespace, nodeTimeoutMs: 10_000 });
-      const [, leases] = await contend({
-        versions: [release, current],
+      const [, leases] = await runContention({
+        versions: [release, currentVersion],
         name: f.name(),
-        strategies: [{ weight: CAPACITY, acquire: (locks, name) => locks.acquire(name, { waitMs: 30_000 }) }],
+        strategies: [
+          { weight: LOCK_CAPACITY, acquire: (locks, name) => locks.acquire(name, { waitMs: 30_000 }) },
+        ],
         locksOf: (version) => clientOf(version, f, namespace).locks,
       });
       expect(leases).toBe(15);

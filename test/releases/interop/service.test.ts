@@ -5,7 +5,7 @@ import { inspectKey } from "../../../packages/sdk/once/admin.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { eventually } from "../../core/waiting/support.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
-import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
+import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
 
 const OPERATOR = "operator-key-for-tests";
 const PATIENCE = { timeout: 10_000, interval: 20 };
@@ -39,7 +39,7 @@ onRealEngine("the lock service with data written by another Holdfast version", (
       }),
     );
 
-  describe.each(meetings)("%s", (_, { first, second }) => {
+  describe.each(versionPairs)("%s", (_, { first, second }) => {
     it("accepts, lists, and revokes an API key that the other version created", async () => {
       const [before, after] = [serviceOf(first), serviceOf(second)];
       const wanted = {
@@ -107,8 +107,8 @@ onRealEngine("the lock service with data written by another Holdfast version", (
 
 /** Servers are updated first. A service can also be older than its client, for example after a rollback. */
 const pairs = releases.flatMap((release) => [
-  { client: release, service: current },
-  { client: current, service: release },
+  { client: release, service: currentVersion },
+  { client: currentVersion, service: release },
 ]);
 
 onRealEngine("a client and a lock service with different versions", (f) => {
@@ -136,7 +136,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       const key = f.name();
       const store = service.core.restStore({ url: f.gateway.url, token: TOKEN });
       await service.cron.createOnce({ store })(key, () => 1);
-      const commands = current.client.cronCommands(clientOf(current, service));
+      const commands = currentVersion.client.cronCommands(clientOf(currentVersion, service));
       expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
     },
   );

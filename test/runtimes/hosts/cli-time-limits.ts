@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { wakeUpsCheck } from "../../../packages/cli/doctor/checks/wake-ups.ts";
-import type { Database } from "../../../packages/cli/doctor/database.ts";
+import type { DoctorDatabase } from "../../../packages/cli/doctor/database.ts";
 import type { Check } from "../../../packages/cli/doctor/finding.ts";
 import { runChecks } from "../../../packages/cli/doctor/run-checks.ts";
 import { tcpStore } from "../../../packages/cli/tcp-store.ts";
@@ -14,7 +14,7 @@ const hang = () => new Promise<never>(() => {});
 const database = {
   ask: async () => ({ result: 1 }),
   newStore: async () => ({ subscribe: async () => {} }),
-} as unknown as Database;
+} as unknown as DoctorDatabase;
 
 async function lastFinding(...checks: Check[]): Promise<string | undefined> {
   const options = { namespace: "holdfast", scriptLimit: false, signal: new AbortController().signal };

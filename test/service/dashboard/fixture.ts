@@ -7,7 +7,7 @@ import { createLocks, foundQuorum, restStore } from "../../../packages/sdk/core/
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
-import { startSrh } from "../../support/srh.ts";
+import { startMockRestServer } from "../../support/srh.ts";
 import { startWorker } from "../../support/worker.ts";
 
 // Dashboard fixtures: Chromium, plus the Worker in workerd with a real engine.
@@ -72,7 +72,7 @@ async function startDashboardFixture(stack: AsyncDisposableStack) {
     /** Deletes all data. */
     clear: () => gateway.command("FLUSHALL"),
     startQuorumService: () => startQuorumService(gateway.url),
-    startSrhService: startSrhService,
+    startSrhService,
   };
 }
 
@@ -103,7 +103,7 @@ async function startQuorumService(url: string) {
 /** Starts a second service on a self-hosted REST server. */
 async function startSrhService() {
   await using stack = new AsyncDisposableStack();
-  const srh = stack.use(await startSrh());
+  const srh = stack.use(await startMockRestServer());
   const worker = await startWorker({
     UPSTASH_REDIS_REST_URL: srh.url,
     UPSTASH_REDIS_REST_TOKEN: srh.token,

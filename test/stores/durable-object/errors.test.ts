@@ -10,7 +10,7 @@ import {
   durableObjectStore,
   type HoldfastBinding,
 } from "../../../packages/sdk/stores/durable-object/index.ts";
-import type { Stub } from "../../../packages/sdk/stores/durable-object/platform.ts";
+import type { DurableObjectStub } from "../../../packages/sdk/stores/durable-object/platform.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { callObject, forwardingBinding } from "./support/binding.ts";
@@ -29,12 +29,12 @@ const invalid = (text: string) => ({ code: "invalid-argument", message: expect.s
  */
 function failingAtFirst(...errors: (object | undefined)[]) {
   const counts = { stubs: 0, calls: 0 };
-  const get = (id: never): Stub => {
+  const get = (id: never): DurableObjectStub => {
     const error = errors[counts.stubs++];
     return {
       fetch(url, init) {
         counts.calls++;
-        return error ? Promise.reject(error) : (real.get(id) as Stub).fetch(url, init);
+        return error ? Promise.reject(error) : (real.get(id) as DurableObjectStub).fetch(url, init);
       },
     };
   };

@@ -4,13 +4,13 @@ import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
-import { decode, encode } from "../../../packages/sdk/stores/durable-object/json.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "../../../packages/sdk/stores/durable-object/json.ts";
 import {
   OBJECT_URL,
   PROTOCOL_VERSION,
   VERSION_HEADER,
 } from "../../../packages/sdk/stores/durable-object/protocol.ts";
-import { addressOf } from "../../../packages/sdk/stores/durable-object/storage/addresses.ts";
+import { recordAddressOf } from "../../../packages/sdk/stores/durable-object/storage/addresses.ts";
 import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/rows.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
 import { callObject } from "./support/binding.ts";
@@ -124,8 +124,8 @@ describe("a version mismatch", () => {
     await locks.update("key", () => "1");
     const markNewer = (address: number) =>
       sql("UPDATE holdfast SET version = ?, text = 'other' WHERE id = ?", FORMAT_VERSION + 1, address);
-    await markNewer(addressOf("names", "a"));
-    await markNewer(addressOf("values", "key"));
+    await markNewer(recordAddressOf("names", "a"));
+    await markNewer(recordAddressOf("values", "key"));
     const before = await rows();
 
     const refusal = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };
@@ -189,7 +189,7 @@ it("encode and decode preserve Maps, Infinity, undefined, and objects that resem
     { $: { $: "Infinity" } },
     "\ud800",
   ];
-  expect(decode(encode(value))).toStrictEqual(value);
+  expect(decodeTaggedJson(encodeTaggedJson(value))).toStrictEqual(value);
 });
 
 it("fencing tokens increase even if the lock's record expires and the clock then moves backward", async () => {

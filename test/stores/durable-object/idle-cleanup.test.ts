@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
-import { mutex, UNQUEUED } from "../../../packages/sdk/core/commands/target.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/target.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { objectControls, objectStore, START_MS, WAIT_OPTIONS } from "./support/object.ts";
@@ -69,7 +69,7 @@ it("P9 a lock that stays in use eventually drops its entries for dead and cancel
   const commands = lockCommands(options.store, options.namespace, undefined);
   const target = mutex("busy");
   const claim = (attempt: string) => ({ attempt, owner: attempt });
-  const terms = { ...UNQUEUED, ttlMs: DAY_MS, claimMs: 2000 };
+  const terms = { ...UNQUEUED_TERMS, ttlMs: DAY_MS, claimMs: 2000 };
   const ask = (attempt: string) => commands.acquire(target, claim(attempt), terms, "wait", 0, {});
   const stored = async () => JSON.stringify(await object.sql("SELECT text FROM holdfast"));
 

@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { killable } from "../../../packages/dev/testing/contract/clients.ts";
+import { makeKillable } from "../../../packages/dev/testing/contract/clients.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -48,7 +48,7 @@ describe("a cron job on the memory store", () => {
   ])(
     "is reported as abandoned after its process dies, when read by a cron client with %s locks",
     async (_, locks) => {
-      const doomed = killable(store);
+      const doomed = makeKillable(store);
       createCron({ store: doomed.store })
         .run(report, () => new Promise(() => {}))
         .catch(() => {});

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { killable } from "../../../packages/dev/testing/contract/clients.ts";
+import { makeKillable } from "../../../packages/dev/testing/contract/clients.ts";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { Redlock } from "../../../packages/sdk/compat/redlock/index.ts";
 import { Redlock as Redlock4 } from "../../../packages/sdk/compat/redlock-4/index.ts";
@@ -90,7 +90,7 @@ describe("the memory store with fake timers", () => {
 
 it("P7 twenty dead waiters delay a live waiter by about one claimMs period in total", async () => {
   const holder = await client().acquire("order");
-  const doomed = killable(store);
+  const doomed = makeKillable(store);
   for (let i = 0; i < 20; i++)
     createLocks({ store: doomed.store })
       .acquire("order", { waitMs: 60_000 })

@@ -8,11 +8,11 @@ import { createLocks, type LockEvent, restStore, type Store } from "../../../pac
 import { NoStreamsError } from "../../../packages/sdk/core/store/subscribe.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { serve } from "../../support/serve.ts";
-import { testSrh } from "../../support/srh.ts";
+import { useMockRestServer } from "../../support/srh.ts";
 
 // Tests how the REST stores handle the failures of a self-hosted server.
 
-const srh = testSrh();
+const srh = useMockRestServer();
 const SOON = { timeout: 10_000 };
 const FAST = { retry: { minDelayMs: 1, maxDelayMs: 10 } };
 /** The first attempt and the default three retries. */

@@ -3,11 +3,11 @@ import { describe } from "vitest";
 import { storeContract } from "../../../packages/dev/testing/contract/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { skipIfNoStreams } from "../../../tools/verify/no-streams.ts";
-import { testSrh } from "../../support/srh.ts";
+import { useMockRestServer } from "../../support/srh.ts";
 import { CLIENT_VARIANTS, testGateway } from "./gateway.ts";
 
 const run = testGateway();
-const srh = testSrh();
+const srh = useMockRestServer();
 
 const clients = CLIENT_VARIANTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
 

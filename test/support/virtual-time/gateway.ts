@@ -1,4 +1,4 @@
-import { type FaultRequest, Faults } from "../../../packages/dev/gateway/execution/faults.ts";
+import { FaultRegistry, type FaultRequest } from "../../../packages/dev/gateway/execution/faults.ts";
 import { runWithFaults } from "../../../packages/dev/gateway/execution/inject-fault.ts";
 import type { Gateway } from "../../../packages/dev/gateway/index.ts";
 import { fetchFaultTransport } from "../../../packages/dev/testing/fetch-faults.ts";
@@ -18,8 +18,8 @@ const STREAM_OPEN_MS = 5;
 const DISCONNECT_DELAY_MS = 1;
 
 const JSON_HEADERS = { "content-type": "application/json" };
-const baseWire = fetchFaultTransport({ setTimeout: (fn, ms) => setTimeout(fn, ms) });
-const gateways = new Map<string, (request: BufferedRequest) => Promise<Response>>();
+const baseTransport = fetchFaultTransport({ setTimeout: (fn, ms) => setTimeout(fn, ms) });
+const handlersByOrigin = new Map<string, (request: BufferedRequest) => Promise<Response>>();
 const platformFetch = globalThis.fetch;
 let gatewayCount = 0;
 
@@ -28,16 +28,16 @@ let gatewayCount = 0;
  * it's closed, `fetch` can only reach virtual gateways.
  */
 export async function startVirtualGateway(token: string): Promise<LockGateway> {
-  const stopTime = startVirtualTime();
+  const stopVirtualTime = startVirtualTime();
   const url = `http://redis-${++gatewayCount}.virtual`;
   const server = await startServer(platformTime);
-  const faults = new Faults(true, 0);
-  gateways.set(url, async (request) => {
-    await baseWire.pause(REQUEST_LATENCY_MS + faults.requestMs);
+  const faults = new FaultRegistry(true, 0);
+  handlersByOrigin.set(url, async (request) => {
+    await baseTransport.pause(REQUEST_LATENCY_MS + faults.requestMs);
     const authorization = new Headers(request.resend.headers).get("authorization");
     return authorization === `Bearer ${token}`
       ? handleRequest(server, faults, request)
-      : baseWire.fail(401, "Unauthorized", {});
+      : baseTransport.fail(401, "Unauthorized", {});
   });
   globalThis.fetch = virtualFetch;
   return {
@@ -45,15 +45,15 @@ export async function startVirtualGateway(token: string): Promise<LockGateway> {
     faults,
     engine: { kind: "embedded", restart: async () => server.restart(0, "lost") },
     async command(...args) {
-      await baseWire.pause(REQUEST_LATENCY_MS);
+      await baseTransport.pause(REQUEST_LATENCY_MS);
       const reply = server.command(...args.map(String));
       if (reply instanceof Error) throw new Error(reply.message);
       return reply;
     },
     async close() {
-      gateways.delete(url);
-      if (gateways.size === 0) globalThis.fetch = platformFetch;
-      stopTime();
+      handlersByOrigin.delete(url);
+      if (handlersByOrigin.size === 0) globalThis.fetch = platformFetch;
+      stopVirtualTime();
     },
   };
 }
@@ -61,20 +61,20 @@ export async function startVirtualGateway(token: string): Promise<LockGateway> {
 const virtualFetch: typeof fetch = async (input, init) => {
   const request = await readRequest(input, init);
   const { origin } = new URL(request.url);
-  const gateway = gateways.get(origin);
-  if (!gateway) throw new TypeError(`fetch failed: there is no ${origin} under virtual time`);
+  const handleGatewayRequest = handlersByOrigin.get(origin);
+  if (!handleGatewayRequest) throw new TypeError(`fetch failed: there is no ${origin} under virtual time`);
   const { signal } = request;
   signal?.throwIfAborted();
   return new Promise((resolve, reject) => {
     signal?.addEventListener("abort", () => reject(signal.reason), { once: true });
-    gateway(request).then(resolve, reject);
+    handleGatewayRequest(request).then(resolve, reject);
   });
 };
 
 /** Handles an authenticated request. */
 async function handleRequest(
   server: SimulatedServer,
-  faults: Faults,
+  faults: FaultRegistry,
   request: BufferedRequest,
 ): Promise<Response> {
   const path = decodeURIComponent(new URL(request.url).pathname);
@@ -84,47 +84,47 @@ async function handleRequest(
     commands: channel === undefined ? request.commands.map((args) => [...args]) : [["SUBSCRIBE", channel]],
   };
   const matchedFaults = faults.take(() => faultRequest, channel !== undefined);
-  const wire = { ...baseWire, flushScripts: async () => server.command("SCRIPT", "FLUSH") };
+  const transport = { ...baseTransport, flushScripts: async () => server.command("SCRIPT", "FLUSH") };
   const execute = async () => {
     if (channel === undefined) {
       const result = await server.execute(request, faults.inScripts(path));
       return new Response(result?.body ?? "", { status: result?.status ?? 503, headers: JSON_HEADERS });
     }
-    await baseWire.pause(STREAM_OPEN_MS);
+    await baseTransport.pause(STREAM_OPEN_MS);
     const { response, cut } = subscribe(server, faults, channel, faultRequest, request.signal);
     const cutFault = matchedFaults.find(({ action }) => action === "cut-stream");
     if (cutFault) setTimeout(cut, cutFault.delayMs ?? 0);
     return response;
   };
-  const response = await runWithFaults(matchedFaults, wire, execute, (response) => response);
-  await baseWire.pause(faults.replyMs);
+  const response = await runWithFaults(matchedFaults, transport, execute, (response) => response);
+  await baseTransport.pause(faults.replyMs);
   return response;
 }
 
 /** Opens an event stream. `cut` simulates a network failure. */
 function subscribe(
   server: SimulatedServer,
-  faults: Faults,
+  faults: FaultRegistry,
   channel: string,
   request: FaultRequest,
   signal: AbortSignal | null,
 ): { readonly response: Response; cut(): void } {
   let isOpen = true;
-  const end = (error?: unknown) => {
+  const endStream = (error?: unknown) => {
     if (!isOpen) return;
     isOpen = false;
     if (error !== undefined) stream.fail(error);
     unregister();
     setTimeout(() => unsubscribe?.(), DISCONNECT_DELAY_MS);
   };
-  const cut = () => end(new TypeError("terminated"));
+  const cut = () => endStream(new TypeError("terminated"));
   const unregister = faults.register({ request, cut });
-  const stream = openEventStream(channel, () => end());
+  const stream = openEventStream(channel, () => endStream());
   const send = async (message: string) => {
-    await baseWire.pause(faults.replyMs);
+    await baseTransport.pause(faults.replyMs);
     if (isOpen) stream.line(`message,${channel},${message}`);
   };
   const unsubscribe = server.subscribe(channel, send, cut);
-  signal?.addEventListener("abort", () => end(signal.reason), { once: true });
+  signal?.addEventListener("abort", () => endStream(signal.reason), { once: true });
   return { response: stream.response, cut };
 }

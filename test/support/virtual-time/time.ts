@@ -19,7 +19,7 @@ export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
   entered() {},
 };
 
-let refCount = 0;
+let virtualTimeUsers = 0;
 let restoreRealTime = () => {};
 
 /**
@@ -30,9 +30,9 @@ let restoreRealTime = () => {};
  * @returns a function that restores real time once every caller has called it.
  */
 export function startVirtualTime(): () => void {
-  if (refCount++ === 0) restoreRealTime = installFakes();
+  if (virtualTimeUsers++ === 0) restoreRealTime = installFakes();
   return () => {
-    if (--refCount === 0) restoreRealTime();
+    if (--virtualTimeUsers === 0) restoreRealTime();
   };
 }
 
@@ -52,12 +52,12 @@ function installFakes(): () => void {
   vi.waitFor = virtualWaitFor;
   vi.waitUntil = virtualWaitUntil as typeof vi.waitUntil;
   AbortSignal.timeout = virtualTimeout;
-  const random = createRandom(1, "platform").bytes;
+  const seededBytes = createRandom(1, "platform").bytes;
   Object.defineProperties(crypto, {
     subtle: { value: withTimePaused(crypto.subtle), configurable: true },
     getRandomValues: {
       value: (bytes: Uint8Array) => {
-        bytes.set(random(bytes.length));
+        bytes.set(seededBytes(bytes.length));
         return bytes;
       },
       configurable: true,

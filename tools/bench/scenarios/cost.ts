@@ -11,7 +11,7 @@ interface Primitive {
   /** Runs one complete, uncontended operation. */
   runUncontended(client: Client, name: string): Promise<unknown>;
   /**
-   * The contended case: `block` makes every `take` wait until it's released. Undefined if the primitive never waits.
+   * The contended case: `block` makes every `acquire` wait until it's released. Undefined if the primitive never waits.
    */
   readonly contended?: (
     client: Client,

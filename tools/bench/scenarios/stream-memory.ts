@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { inWorkerd, onNode } from "../../../test/runtimes/servers.ts";
-import type { Backlog } from "../../../test/support/backlog-app.ts";
+import type { UnreadBodyOptions } from "../../../test/support/backlog-app.ts";
 import { getInspectorUrl, heapUsage } from "../../support/inspector.ts";
 import { type Bench, beginMeasurement } from "../bench.ts";
 
@@ -13,14 +13,15 @@ const UNCLAIMED_MS = 10_000;
 /** Longer than the interval at which a full body checks for room. */
 const SETTLE_MS = 2500;
 
-export const BACKLOGS: readonly Backlog[] = (["lockedResponse", "lockRoute"] as const).flatMap((wrapper) =>
-  (["unread", "stalled"] as const).flatMap((reader) =>
-    [32, 65_536, 1_048_576].map((chunkBytes) => ({ wrapper, reader, chunkBytes })),
-  ),
+export const BACKLOGS: readonly UnreadBodyOptions[] = (["lockedResponse", "lockRoute"] as const).flatMap(
+  (wrapper) =>
+    (["unread", "stalled"] as const).flatMap((reader) =>
+      [32, 65_536, 1_048_576].map((chunkBytes) => ({ wrapper, reader, chunkBytes })),
+    ),
 );
 
 /** Measures the memory that concurrent endless bodies use once they've stopped buffering. */
-export async function streamMemory(bench: Bench, backlogs: readonly Backlog[]): Promise<void> {
+export async function streamMemory(bench: Bench, backlogs: readonly UnreadBodyOptions[]): Promise<void> {
   for (const backlog of backlogs) {
     const peer = `${backlog.wrapper}, ${backlog.reader}, ${backlog.chunkBytes.toLocaleString("en")}-byte chunks`;
     const add = beginMeasurement(bench, `memory of ${BODY_COUNT} concurrent bodies`, peer);
@@ -31,7 +32,7 @@ export async function streamMemory(bench: Bench, backlogs: readonly Backlog[]): 
   }
 }
 
-async function measure(start: typeof onNode, backlog: Backlog): Promise<number> {
+async function measure(start: typeof onNode, backlog: UnreadBodyOptions): Promise<number> {
   await using stack = new AsyncDisposableStack();
   const inspectorPort = await freePort();
   const url = await start(inspectorPort)(stack, APP);

@@ -1,5 +1,5 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import { LockStore } from "../../../packages/sdk/client/react/lock-store.ts";
+import { UseLockStore } from "../../../packages/sdk/client/react/lock-store.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
@@ -106,7 +106,7 @@ export function measureEditor(withWatchAndAlerts: boolean): Promise<Usage> {
       fetch: async (url, init) => app.request(String(url), init),
     });
     const name = "document:1";
-    const hook = new LockStore({ locks, name, options: EDITOR_LEASE, idleMs: undefined, onIdle() {} });
+    const hook = new UseLockStore({ locks, name, options: EDITOR_LEASE, idleMs: undefined, onIdle() {} });
     const unmount = withWatchAndAlerts ? hook.subscribe(() => {}) : undefined;
     if (!withWatchAndAlerts) await locks.acquire(name, EDITOR_LEASE);
     await sleep(WARM_UP_MS);

@@ -11,7 +11,7 @@ export interface Usage {
   readonly commands: number;
 }
 
-/** Measures the cost of `work`, including its background requests. */
+/** Measures the cost of `fn`, including its background requests. */
 export type MeasureUsage = (fn: () => Promise<unknown>) => Promise<Usage>;
 
 const TOKEN = "cost-token";

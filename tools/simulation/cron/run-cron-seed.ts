@@ -61,15 +61,15 @@ export async function runCronSeed(
   });
   const { time, server } = simulation;
   // Jobs are most vulnerable to interrupted scripts, so inject extra interruptions.
-  const stopRandom = createRandom(seed, "stopped scripts");
+  const interruptionRandom = createRandom(seed, "stopped scripts");
   for (
-    let remaining = faults.includes("stop-script") ? stopRandom.pick([0, 30, 150]) : 0;
+    let remaining = faults.includes("stop-script") ? interruptionRandom.pick([0, 30, 150]) : 0;
     remaining > 0;
     remaining--
   ) {
-    const calls = stopRandom.whole(0, MAX_CALLS);
+    const calls = interruptionRandom.whole(0, MAX_CALLS);
     time.at(
-      stopRandom.between(0, faultsMs),
+      interruptionRandom.between(0, faultsMs),
       () => void server.stopNext(calls, (command) => command.slice(3).some(isScenarioTaskKey)),
     );
   }

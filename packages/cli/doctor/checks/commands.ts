@@ -1,21 +1,21 @@
-import { REFUSES_KEY_LOCKING } from "@holdfast/sdk/internal";
+import { KEY_LOCKING_UNSUPPORTED_ERROR } from "@holdfast/sdk/internal";
 import { KEY_LOCKING } from "@holdfast/sdk/store";
 import { evalScript, readResult } from "../database.ts";
 import {
   type Check,
   classifyRejection,
+  type FindingStatus,
   isKeyAccessDenied,
-  problem,
+  problemFinding,
   rejectionFinding,
-  type Status,
-  success,
+  successFinding,
 } from "../finding.ts";
 
 /**
  * Calls each command that the lock scripts use, the same way they do. Skips the hash and sorted set commands if DEL and
  * PEXPIRE both fail, because those keys could never be removed. Returns the command name and error for each failure.
  */
-const SCRIPT = `
+const TRY_COMMANDS_SCRIPT = `
 local text, hash, set = KEYS[1], KEYS[2], KEYS[3]
 local failed = {}
 local function try(...)
@@ -50,7 +50,7 @@ return failed
 `;
 
 export const REQUIRED_COMMANDS: readonly string[] = [
-  ...new Set([...SCRIPT.matchAll(/try\('([A-Z]+)'/g)].map(([, name = ""]) => name)),
+  ...new Set([...TRY_COMMANDS_SCRIPT.matchAll(/try\('([A-Z]+)'/g)].map(([, name = ""]) => name)),
 ];
 
 /** Checks that scripts can run the required commands on the namespace's keys. */
@@ -58,39 +58,42 @@ export const commandsCheck: Check = {
   id: "commands",
   async run(context) {
     const { namespace } = context;
-    const keys = ["text", "hash", "set"].map((part) => context.key(part));
-    const reply = await evalScript(context, SCRIPT, keys);
+    const keys = ["text", "hash", "set"].map((suffix) => context.key(suffix));
+    const reply = await evalScript(context, TRY_COMMANDS_SCRIPT, keys);
     const errors =
       "error" in reply ? [reply.error] : (readResult(reply) as string[]).map(context.database.redact);
     if (errors.length === 0)
-      return success(`all ${REQUIRED_COMMANDS.length} required commands work on ${namespace}:*`);
+      return successFinding(`all ${REQUIRED_COMMANDS.length} required commands work on ${namespace}:*`);
 
     const keysDenied = errors.some(isKeyAccessDenied);
-    const statuses = new Set<Status>(errors.map(classifyRejection));
+    const statuses = new Set<FindingStatus>(errors.map(classifyRejection));
     const status =
       (["not-allowed", "not-supported"] as const).find((candidate) => statuses.has(candidate)) ?? "unknown";
-    const names = "error" in reply ? [] : [...new Set(errors.map((error) => error.split(" ")[0] ?? ""))];
+    const failedCommands =
+      "error" in reply ? [] : [...new Set(errors.map((error) => error.split(" ")[0] ?? ""))];
     return {
       status,
       severity: "error",
       found:
         keysDenied && status === "not-allowed"
           ? `no access to keys matching ${namespace}:*`
-          : summarizeErrors(names, errors),
+          : summarizeErrors(failedCommands, errors),
       ...(status === "not-allowed" && {
         cure: keysDenied
           ? `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`
-          : `Add ${names.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"} to the Redis user's ACL.`,
+          : `Add ${failedCommands.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"} to the Redis user's ACL.`,
       }),
       ...(status === "not-supported" && { cure: "Use Redis 6.2 or newer, or Valkey." }),
-      data: { failed: names },
+      data: { failed: failedCommands },
     };
   },
 };
 
-function summarizeErrors(names: readonly string[], errors: readonly string[]): string {
-  const [first = ""] = errors;
-  return names.length > 1 ? `${names.join(", ")}: ${first.slice(first.indexOf(" ") + 1)}` : first;
+function summarizeErrors(failedCommands: readonly string[], errors: readonly string[]): string {
+  const [firstError = ""] = errors;
+  return failedCommands.length > 1
+    ? `${failedCommands.join(", ")}: ${firstError.slice(firstError.indexOf(" ") + 1)}`
+    : firstError;
 }
 
 const SCRIPT_PERMISSION_FIX =
@@ -115,10 +118,10 @@ export const scriptsCheck: Check = {
       return rejectionFinding(context.namespace, "error", evalReply.error, fixByStatus);
     const evalShaReply = await context.database.ask(["EVALSHA", UNKNOWN_DIGEST, "0"]);
     if ("error" in evalShaReply && evalShaReply.error.includes("NOSCRIPT"))
-      return success("EVAL and EVALSHA work");
+      return successFinding("EVAL and EVALSHA work");
     if ("error" in evalShaReply)
       return rejectionFinding(context.namespace, "error", evalShaReply.error, fixByStatus);
-    return problem(
+    return problemFinding(
       "error",
       "EVALSHA returns a result for a script that does not exist",
       "A proxy is responding instead of the server. Connect directly to the server.",
@@ -138,7 +141,8 @@ export const sha1Check: Check = {
   optional: true,
   async run(context) {
     const reply = await evalScript(context, "return redis.sha1hex('abc')");
-    if ("result" in reply && reply.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
+    if ("result" in reply && reply.result === DIGEST_OF_ABC)
+      return successFinding("redis.sha1hex is available");
     const impact =
       "Without sha1hex, locking works, but update(), inspect(), list(), jobs, and the dashboard fail.";
     if ("error" in reply && !/sha1hex|attempt to call/i.test(reply.error))
@@ -159,8 +163,8 @@ export const keyLockingCheck: Check = {
   async run(context) {
     const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
     const reply = await evalScript(context, source, [context.key("flag")]);
-    if (!("error" in reply)) return success("scripts lock only the keys they declare");
-    if (!REFUSES_KEY_LOCKING.test(reply.error))
+    if (!("error" in reply)) return successFinding("scripts lock only the keys they declare");
+    if (!KEY_LOCKING_UNSUPPORTED_ERROR.test(reply.error))
       return rejectionFinding(context.namespace, "warning", reply.error);
     const { host } = context.database;
     return {
@@ -182,7 +186,7 @@ export const listCheck: Check = {
   async run(context) {
     const pattern = context.key("list");
     const reply = await context.database.ask(["SCAN", "0", "MATCH", pattern, "COUNT", "1"]);
-    if (!("error" in reply)) return success("locks can be listed");
+    if (!("error" in reply)) return successFinding("locks can be listed");
     const cure = "Locking works, but locks cannot be listed.";
     return rejectionFinding(context.namespace, "warning", reply.error, {
       "not-allowed": "To list locks, add +scan to the Redis user's ACL. Locking works without it.",

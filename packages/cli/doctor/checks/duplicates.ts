@@ -2,61 +2,61 @@ import { HoldfastError, type Store } from "@holdfast/sdk";
 import { createCron } from "@holdfast/sdk/cron";
 import { isFirst } from "@holdfast/sdk/first";
 import { createOnce } from "@holdfast/sdk/once";
-import { type Check, type CheckContext, type Finding, problem, success } from "../finding.ts";
+import { type Check, type CheckContext, type Finding, problemFinding, successFinding } from "../finding.ts";
 
 /** Short, so that the keys expire soon if they cannot be deleted. */
-const SHORT_DURATIONS = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
+const SHORT_TTL_OPTIONS = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
 
 /** Delivers the work once. Each call uses a new client, to simulate a delivery on another server. */
-type Deliver = (context: CheckContext, store: Store, fn: () => void) => Promise<unknown>;
+type DeliverWork = (context: CheckContext, store: Store, fn: () => void) => Promise<unknown>;
 
 export const onceDuplicateCheck = createDuplicateCheck(
   "once",
   "once",
   ({ namespace, name, keep, signal }, store, fn) =>
-    createOnce({ store, namespace, waitUntil: keep })(name("once"), fn, { ...SHORT_DURATIONS, signal }),
+    createOnce({ store, namespace, waitUntil: keep })(name("once"), fn, { ...SHORT_TTL_OPTIONS, signal }),
 );
 
 export const jobDuplicateCheck = createDuplicateCheck(
   "jobs",
   "a job",
   ({ namespace, name, keep, signal }, store, fn) => {
-    const job = { ...SHORT_DURATIONS, job: name("job"), occurrence: "only", signal };
+    const job = { ...SHORT_TTL_OPTIONS, job: name("job"), occurrence: "only", signal };
     return createCron({ store, namespace, waitUntil: keep }).run(job, fn);
   },
 );
 
-export const isFirstDuplicateCheck = createDuplicateCheck(
+export const duplicateIsFirstCheck = createDuplicateCheck(
   "is-first",
   "isFirst",
   async (context, store, fn) => {
     const { namespace, name, signal } = context;
-    if (await isFirst(name("first"), { forMs: SHORT_DURATIONS.keepForMs, store, namespace, signal })) fn();
+    if (await isFirst(name("first"), { forMs: SHORT_TTL_OPTIONS.keepForMs, store, namespace, signal })) fn();
   },
 );
 
 /** Checks that two deliveries run the work only once. This can fail even where locks work. */
-function createDuplicateCheck(id: string, feature: string, deliver: Deliver): Check {
+function createDuplicateCheck(id: string, featureName: string, deliver: DeliverWork): Check {
   return {
     id,
     optional: true,
     needsConnection: true,
     async run(context) {
       const store = await createPrefixedStore(context);
-      let runs = 0;
-      const fn = () => void runs++;
+      let runCount = 0;
+      const fn = () => void runCount++;
       try {
         await deliver(context, store, fn);
         await deliver(context, store, fn);
       } catch (error) {
         if (!(error instanceof HoldfastError)) throw error;
-        return describeFailure(context, feature, error);
+        return describeFailure(context, featureName, error);
       }
-      if (runs === 1) return success(`${feature} skips duplicates`);
-      return problem(
+      if (runCount === 1) return successFinding(`${featureName} skips duplicates`);
+      return problemFinding(
         "error",
-        `${feature} ran the function ${runs} times for two identical calls, instead of once`,
-        `Do not rely on ${feature} with this database. Use Redis 6.2 or newer, or Valkey.`,
+        `${featureName} ran the function ${runCount} times for two identical calls, instead of once`,
+        `Do not rely on ${featureName} with this database. Use Redis 6.2 or newer, or Valkey.`,
       );
     },
   };
@@ -76,13 +76,13 @@ async function createPrefixedStore({ namespace, name, newStore }: CheckContext):
   };
 }
 
-function describeFailure({ database }: CheckContext, feature: string, error: HoldfastError): Finding {
+function describeFailure({ database }: CheckContext, featureName: string, error: HoldfastError): Finding {
   if (error.code !== "unauthorized")
     return { status: "unknown", severity: "error", found: database.redact(error.message) };
   return {
     status: "not-allowed",
     severity: "warning",
-    found: `${feature} was not checked because the token or user lacks a permission`,
-    cure: `To use ${feature}, grant the permissions listed in docs/guides/stores.md and docs/guides/cron.md.`,
+    found: `${featureName} was not checked because the token or user lacks a permission`,
+    cure: `To use ${featureName}, grant the permissions listed in docs/guides/stores.md and docs/guides/cron.md.`,
   };
 }

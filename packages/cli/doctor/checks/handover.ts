@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { createLocks } from "@holdfast/sdk";
 import { KEY_LOCKING, type Reply, type Script, type Store } from "@holdfast/sdk/store";
-import { type Check, type CheckContext, success } from "../finding.ts";
+import { type Check, type CheckContext, successFinding } from "../finding.ts";
 
-const ROUNDS = 3;
+const MAX_HANDOVER_ROUNDS = 3;
 /** No new round starts after this much time, so a distant database may be measured only once. */
 const TIME_BUDGET_MS = 2000;
 
@@ -12,25 +12,30 @@ export const handoverCheck: Check = {
   id: "hand-over",
   isolated: true,
   async run(context) {
-    const clients = await createContenders(context, "turn", withRequestCount);
+    const contenders = await createContenders(context, "turn", withRequestCount);
     const startedAt = performance.now();
     // Warm up: load the scripts and open the waiter's stream.
-    await clients.free();
-    await clients.handOver();
+    await contenders.free();
+    await contenders.handOver();
 
-    const uncontended = await clients.free();
-    const rounds: Measurement[] = [];
-    do rounds.push(await clients.handOver());
-    while (rounds.length < ROUNDS && performance.now() - startedAt < TIME_BUDGET_MS);
-    const handOverMs = rounds.map(({ ms }) => ms).sort((a, b) => a - b)[rounds.length >> 1] ?? 0;
-    const requests = rounds.reduce((sum, { count }) => sum + count, 0) / rounds.length;
-    const handOverRequests = Number((requests - uncontended.count).toFixed(1));
-    return success(
-      `uncontended lock: ${uncontended.ms.toFixed(1)} ms and ${uncontended.count} requests; ` +
+    const uncontendedMeasurement = await contenders.free();
+    const handoverMeasurements: Measurement[] = [];
+    do handoverMeasurements.push(await contenders.handOver());
+    while (
+      handoverMeasurements.length < MAX_HANDOVER_ROUNDS &&
+      performance.now() - startedAt < TIME_BUDGET_MS
+    );
+    const handOverMs =
+      handoverMeasurements.map(({ ms }) => ms).sort((a, b) => a - b)[handoverMeasurements.length >> 1] ?? 0;
+    const averageRequests =
+      handoverMeasurements.reduce((sum, { count }) => sum + count, 0) / handoverMeasurements.length;
+    const handOverRequests = Number((averageRequests - uncontendedMeasurement.count).toFixed(1));
+    return successFinding(
+      `uncontended lock: ${uncontendedMeasurement.ms.toFixed(1)} ms and ${uncontendedMeasurement.count} requests; ` +
         `handoff to a waiter: ${handOverMs.toFixed(1)} ms after release and ${handOverRequests} requests`,
       {
-        freeMs: Number(uncontended.ms.toFixed(2)),
-        freeRequests: uncontended.count,
+        freeMs: Number(uncontendedMeasurement.ms.toFixed(2)),
+        freeRequests: uncontendedMeasurement.count,
         handOverMs: Number(handOverMs.toFixed(2)),
         handOverRequests,
       },
@@ -47,20 +52,20 @@ export const costCheck: Check = {
   isolated: true,
   optional: true,
   async run(context) {
-    const clients = await createContenders(context, "cost", withBilledCount);
+    const contenders = await createContenders(context, "cost", withBilledCount);
     // Warm up, because the first wait needs extra commands.
-    await clients.handOver();
-    const { count: freeCommands } = await clients.free();
-    const handOverCommands = (await clients.handOver()).count - freeCommands;
-    return success(
+    await contenders.handOver();
+    const { count: freeCommands } = await contenders.free();
+    const handOverCommands = (await contenders.handOver()).count - freeCommands;
+    return successFinding(
       `1,000 uncontended locks: ${formatPrice(freeCommands)}; 1,000 handoffs to a waiter: ${formatPrice(handOverCommands)} (Upstash pay-as-you-go pricing)`,
       { freeCommands, handOverCommands },
     );
   },
 };
 
-function formatPrice(commands: number): string {
-  return `${(commands * 1000).toLocaleString("en-US")} commands, $${(commands * 1000 * USD_PER_COMMAND).toFixed(3)}`;
+function formatPrice(commandsPerLock: number): string {
+  return `${(commandsPerLock * 1000).toLocaleString("en-US")} commands, $${(commandsPerLock * 1000 * USD_PER_COMMAND).toFixed(3)}`;
 }
 
 const TTL_MS = 5000;
@@ -73,7 +78,7 @@ interface Measurement {
 
 async function createContenders(
   { namespace, name, keep, newStore, signal }: CheckContext,
-  part: string,
+  nameSuffix: string,
   withCounting: (store: Store, onCount: (count: number) => void) => Store,
 ) {
   let totalCount = 0;
@@ -88,18 +93,18 @@ async function createContenders(
   return {
     async free(): Promise<Measurement> {
       const [startedAt, countBefore] = [performance.now(), totalCount];
-      await (await holder.acquire(name(`${part}-free`), options)).release();
+      await (await holder.acquire(name(`${nameSuffix}-free`), options)).release();
       return { ms: performance.now() - startedAt, count: totalCount - countBefore };
     },
     /** Times the handover, from the holder's release until the waiter acquires the lock. */
     async handOver(): Promise<Measurement> {
       const countBefore = totalCount;
-      const lease = await holder.acquire(name(part), options);
+      const lease = await holder.acquire(name(nameSuffix), options);
       let onQueued = () => {};
       const untilQueued = new Promise<void>((resolve) => {
         onQueued = resolve;
       });
-      const waiterAcquire = waiter.acquire(name(part), {
+      const waiterAcquire = waiter.acquire(name(nameSuffix), {
         ...options,
         onPlace: (position) => position === "taken" && onQueued(),
       });
@@ -153,13 +158,13 @@ export function withBilledCount({ run, ...store }: Store, onBilled: (commands: n
   return {
     ...store,
     async run(script, keys, args, options) {
-      const [calls, reply = null] = (await run(
+      const [callCount, reply = null] = (await run(
         withCallCount(script),
         keys,
         args,
         options,
       )) as readonly Reply[];
-      onBilled(1 + Number(calls));
+      onBilled(1 + Number(callCount));
       return reply;
     },
   };

@@ -3,12 +3,12 @@ import {
   type Check,
   type CheckContext,
   type Finding,
-  problem,
+  problemFinding,
   rejectionFinding,
-  success,
+  successFinding,
 } from "../finding.ts";
 
-interface Payload {
+interface DumpPayload {
   readonly what: string;
   /** The DUMP payload, escaped for a Lua string literal. */
   readonly dump: string;
@@ -19,7 +19,7 @@ interface Payload {
 const QUEUE_ENTRY = "- - 0 0 - 0 0 1 - - -";
 
 /** The payloads that the lock, job, and `once` scripts restore. */
-export const PAYLOADS: readonly Payload[] = [
+export const DUMP_PAYLOADS: readonly DumpPayload[] = [
   {
     what: "a hash",
     dump: String.raw`\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073`,
@@ -61,25 +61,25 @@ export const keyTtlsCheck: Check = {
   id: "lifetimes",
   optional: true,
   async run(context) {
-    const findings = await Promise.all(PAYLOADS.map((payload, i) => checkPayload(context, payload, i)));
+    const findings = await Promise.all(DUMP_PAYLOADS.map((payload, i) => checkPayload(context, payload, i)));
     return (
       findings.find((finding) => finding?.severity === "error") ??
       findings.find(Boolean) ??
-      success("keys are created with their TTL (RESTORE)")
+      successFinding("keys are created with their TTL (RESTORE)")
     );
   },
 };
 
 async function checkPayload(
   context: CheckContext,
-  { what, dump, read }: Payload,
+  { what, dump, read }: DumpPayload,
   index: number,
 ): Promise<Finding | undefined> {
   const reply = await evalScript(context, buildRestoreScript(dump), [context.key(`restored-${index}`)], read);
   const outcome = "error" in reply ? reply.error : context.database.redact(String(reply.result));
   if (outcome === "1") return undefined;
   if (outcome === "0")
-    return problem(
+    return problemFinding(
       "error",
       `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
       "Use Redis 6.2+ or Valkey, or deny RESTORE in the ACL. Locks work without RESTORE, but not with a faulty one.",

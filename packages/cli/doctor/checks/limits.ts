@@ -6,48 +6,54 @@ import {
   type CheckContext,
   classifyRejection,
   type Finding,
-  problem,
+  problemFinding,
   rejectionFinding,
-  success,
+  successFinding,
 } from "../finding.ts";
 
 /** Request sizes to try, in bytes. The second exceeds the largest lock request (100 renewals or locks). */
-const SIZES = [64_000, 1_000_000];
+const REQUEST_SIZES = [64_000, 1_000_000];
 const UPLOAD_TIMEOUT_MS = 4000;
-const TOO_LARGE = /\bsize\b|too (?:large|big|long)|HTTP 413/i;
+const TOO_LARGE_PATTERN = /\bsize\b|too (?:large|big|long)|HTTP 413/i;
 
 export const requestSizeCheck: Check = {
   id: "request-size",
   optional: true,
   async run(context) {
-    let largestAccepted = 0;
-    for (const size of SIZES) {
+    let largestAcceptedBytes = 0;
+    for (const sizeBytes of REQUEST_SIZES) {
       let error: string;
       try {
-        const reply = await evalScript(context, "return #ARGV[1]", [], ["x".repeat(size)], UPLOAD_TIMEOUT_MS);
+        const reply = await evalScript(
+          context,
+          "return #ARGV[1]",
+          [],
+          ["x".repeat(sizeBytes)],
+          UPLOAD_TIMEOUT_MS,
+        );
         if ("result" in reply) {
-          largestAccepted = size;
+          largestAcceptedBytes = sizeBytes;
           continue;
         }
         error = reply.error;
-        if (!TOO_LARGE.test(error)) return rejectionFinding(context.namespace, "warning", error);
-      } catch (thrown) {
-        if (!(thrown instanceof NoResponseError)) throw thrown;
-        error = thrown.message;
+        if (!TOO_LARGE_PATTERN.test(error)) return rejectionFinding(context.namespace, "warning", error);
+      } catch (requestError) {
+        if (!(requestError instanceof NoResponseError)) throw requestError;
+        error = requestError.message;
       }
-      return tooLargeFinding(largestAccepted, size, error);
+      return tooLargeFinding(largestAcceptedBytes, sizeBytes, error);
     }
-    return success(`at least ${formatBytes(largestAccepted)}`, { bytes: largestAccepted });
+    return successFinding(`at least ${formatBytes(largestAcceptedBytes)}`, { bytes: largestAcceptedBytes });
   },
 };
 
-function tooLargeFinding(largestAccepted: number, size: number, error: string): Finding {
+function tooLargeFinding(largestAcceptedBytes: number, sizeBytes: number, error: string): Finding {
   return {
-    status: TOO_LARGE.test(error) ? "problem" : "unknown",
-    severity: largestAccepted > 0 ? "none" : "warning",
-    found: `${largestAccepted > 0 ? `${formatBytes(largestAccepted)} succeeded, ` : ""}${formatBytes(size)} failed: ${error}`,
+    status: TOO_LARGE_PATTERN.test(error) ? "problem" : "unknown",
+    severity: largestAcceptedBytes > 0 ? "none" : "warning",
+    found: `${largestAcceptedBytes > 0 ? `${formatBytes(largestAcceptedBytes)} succeeded, ` : ""}${formatBytes(sizeBytes)} failed: ${error}`,
     cure: "You only need a higher limit if one request covers about 100 locks with long names.",
-    data: { bytes: largestAccepted },
+    data: { bytes: largestAcceptedBytes },
   };
 }
 
@@ -63,7 +69,7 @@ const MAX_SCRIPT_MS = 350;
 const INITIAL_ITERATIONS = 100_000;
 /** Time budget for all scripts combined. */
 const TIME_BUDGET_MS = 4000;
-const IDLE_SAMPLES = 8;
+const BASELINE_SAMPLE_COUNT = 8;
 /** The shortest measurement to trust. A shorter one may reflect a slow round trip rather than the script's run time. */
 const MIN_MEASURABLE_MS = 30;
 /** Once a script runs this long, the iteration count grows in smaller steps. */
@@ -92,18 +98,19 @@ export const scriptLimitCheck: Check = {
         `other clients are sending ${opsPerSecond} commands per second`,
         "Run this check again when the database is idle.",
       );
-    return findLimit(context);
+    return measureScriptLimit(context);
   },
 };
 
-async function findLimit(context: CheckContext): Promise<Finding> {
+async function measureScriptLimit(context: CheckContext): Promise<Finding> {
   const timeBusyLoop = async (iterations: number) => {
     const sentAt = performance.now();
     const answer = await evalScript(context, BUSY_LOOP_SCRIPT, [], [String(Math.floor(iterations))]);
     return { ms: performance.now() - sentAt, answer };
   };
   let baselineMs = Number.POSITIVE_INFINITY;
-  for (let i = 0; i < IDLE_SAMPLES; i++) baselineMs = Math.min(baselineMs, (await timeBusyLoop(1)).ms);
+  for (let i = 0; i < BASELINE_SAMPLE_COUNT; i++)
+    baselineMs = Math.min(baselineMs, (await timeBusyLoop(1)).ms);
 
   // A script can't read the elapsed time, so it can't stop itself. Instead, raise the iteration count gradually and
   // time each script on the client.
@@ -126,7 +133,9 @@ async function findLimit(context: CheckContext): Promise<Finding> {
     iterations *= Math.min(ranMs < SLOW_GROWTH_AFTER_MS ? 2 : 1.3, MAX_SCRIPT_MS / Math.max(tookMs, 1));
     await sleep(systemClock, tookMs);
   }
-  return success(`a script ran to completion in about ${ranMs} ms; longer scripts were not tried`, { ranMs });
+  return successFinding(`a script ran to completion in about ${ranMs} ms; longer scripts were not tried`, {
+    ranMs,
+  });
 }
 
 function stoppedScriptFinding(
@@ -138,9 +147,9 @@ function stoppedScriptFinding(
   if (classifyRejection(error) !== "unknown") return rejectionFinding(namespace, "warning", error);
   const data = { ranMs, stoppedMs, error };
   const found = `a script of about ${ranMs} ms completed, but another was stopped after ${stoppedMs} ms: ${error}`;
-  if (ranMs >= SUFFICIENT_LIMIT_MS) return success(found, data);
+  if (ranMs >= SUFFICIENT_LIMIT_MS) return successFinding(found, data);
   const cure = "Raise the server's script time limit. Lock scripts may take longer than usual under load.";
-  return problem("warning", found, cure, data);
+  return problemFinding("warning", found, cure, data);
 }
 
 function skippedFinding(found: string, cure: string): Finding {

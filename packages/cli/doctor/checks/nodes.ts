@@ -3,9 +3,9 @@ import {
   type Check,
   type CheckContext,
   type Finding,
-  problem,
+  problemFinding,
   rejectionFinding,
-  success,
+  successFinding,
 } from "../finding.ts";
 
 /**
@@ -24,23 +24,23 @@ export const replicasCheck: Check = {
     const { database } = context;
     const role = (await readInfo(database, "replication"))?.get("role");
     if (role !== undefined && role !== "master")
-      return problem("error", "this server is a read-only replica", "Use the primary's URL.");
-    if (await usesPool(context))
-      return problem(
+      return problemFinding("error", "this server is a read-only replica", "Use the primary's URL.");
+    if (await usesConnectionPool(context))
+      return problemFinding(
         "warning",
         "commands in one request use different connections, so WAIT can't confirm replication",
         "Do not use the acks option with this endpoint.",
       );
-    const write = ["SET", context.key("replicated"), "1", "PX", "10000"];
-    const wait = ["WAIT", ALL_REPLICAS, String(WAIT_MS)];
+    const writeCommand = ["SET", context.key("replicated"), "1", "PX", "10000"];
+    const waitCommand = ["WAIT", ALL_REPLICAS, String(WAIT_MS)];
     const replies = database.sendPipeline
-      ? await database.sendPipeline([write, wait])
-      : [await database.ask(write), await database.ask(wait)];
-    return toFinding(context, replies[0], replies[1]);
+      ? await database.sendPipeline([writeCommand, waitCommand])
+      : [await database.ask(writeCommand), await database.ask(waitCommand)];
+    return replicaFinding(context, replies[0], replies[1]);
   },
 };
 
-function toFinding(
+function replicaFinding(
   context: CheckContext,
   writeReply: CommandReply | undefined,
   waitReply: CommandReply | undefined,
@@ -52,24 +52,28 @@ function toFinding(
       "not-allowed": "To use the acks option, add +wait to the Redis user's ACL.",
       "not-supported": "Do not use the acks option.",
     });
-  const count = Number(waitReply.result);
-  if (!Number.isSafeInteger(count))
+  const replicaCount = Number(waitReply.result);
+  if (!Number.isSafeInteger(replicaCount))
     return { status: "unknown", severity: "warning", found: "WAIT did not return a number" };
-  if (count === 0) return success("no replica acknowledged a write; don't set acks", { replicas: 0 });
-  return success(`${count} replica(s) acknowledged a write; acks can be up to ${count}`, { replicas: count });
+  if (replicaCount === 0)
+    return successFinding("no replica acknowledged a write; don't set acks", { replicas: 0 });
+  return successFinding(
+    `${replicaCount} replica(s) acknowledged a write; acks can be up to ${replicaCount}`,
+    { replicas: replicaCount },
+  );
 }
 
 /**
  * Whether a proxy spreads one pipeline across connections. Always false on Upstash, where pooling is harmless because
  * WAIT covers writes from all connections.
  */
-async function usesPool({ database }: CheckContext): Promise<boolean> {
+async function usesConnectionPool({ database }: CheckContext): Promise<boolean> {
   if (database.host === "Upstash") return false;
   const replies = await database.sendPipeline?.(
     Array.from({ length: POOL_PROBE_COUNT }, () => ["CLIENT", "ID"]),
   );
-  const ids = (replies ?? []).flatMap((reply) => ("error" in reply ? [] : [String(reply.result)]));
-  return new Set(ids).size > 1;
+  const connectionIds = (replies ?? []).flatMap((reply) => ("error" in reply ? [] : [String(reply.result)]));
+  return new Set(connectionIds).size > 1;
 }
 
 /** With this many lock names, the odds that they all belong to one cluster node are one in millions. */
@@ -79,7 +83,7 @@ const PROBE_KEY_COUNT = 16;
  * Checks whether one script can access multiple locks' keys. If so, `acquireAll` and batched renewals take a single
  * request.
  */
-export const slotsCheck: Check = {
+export const hashSlotsCheck: Check = {
   id: "slots",
   async run(context) {
     const keys = Array.from(
@@ -87,18 +91,18 @@ export const slotsCheck: Check = {
       (_, i) => `${context.namespace}:{${context.name(`slot-${i}`)}}`,
     );
     const multiKeyReply = await evalScript(context, "return 1", keys);
-    if (!("error" in multiKeyReply)) return success("one script can access multiple locks' keys");
+    if (!("error" in multiKeyReply)) return successFinding("one script can access multiple locks' keys");
     if (!/^(?:CROSSSLOT|MOVED)|slot/i.test(multiKeyReply.error))
       return rejectionFinding(context.namespace, "error", multiKeyReply.error);
 
     const singleKeyReplies = await Promise.all(keys.map((key) => evalScript(context, "return 1", [key])));
     if (singleKeyReplies.some((reply) => "error" in reply && /^(?:MOVED|ASK) /.test(reply.error)))
-      return problem(
+      return problemFinding(
         "error",
         "this is one node of a Redis Cluster, so it holds only some of the locks",
         "Connect with a cluster client: ioredisStore(new Cluster(nodes)).",
       );
-    return success("one endpoint with multiple hash slots, so each lock needs its own request", {
+    return successFinding("one endpoint with multiple hash slots, so each lock needs its own request", {
       divided: true,
     });
   },

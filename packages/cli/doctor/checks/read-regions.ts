@@ -1,4 +1,4 @@
-import { type Check, success } from "../finding.ts";
+import { type Check, successFinding } from "../finding.ts";
 
 /**
  * Locks are safe with replicas, but the application's own reads under a lock may be stale. This check can't see the
@@ -13,6 +13,6 @@ export const readRegionsCheck: Check = {
       database.over === "REST"
         ? "Use locks.update, or read with the @upstash/redis client that you passed to upstashStore(redis)."
         : "Use locks.update, or read from the primary.";
-    return { ...success(found), cure };
+    return { ...successFinding(found), cure };
   },
 };

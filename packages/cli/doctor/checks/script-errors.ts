@@ -1,8 +1,8 @@
 import { evalScript, readResult } from "../database.ts";
-import { type Check, problem, success } from "../finding.ts";
+import { type Check, problemFinding, successFinding } from "../finding.ts";
 
 /** Runs a failing command that writes nothing. Returns "error" for a standard Redis error, or else the reply's type. */
-const SCRIPT = `
+const FAILING_COMMAND_SCRIPT = `
 local reply = redis.pcall('SET', KEYS[1], '', 'PX', 'no number')
 if type(reply) == 'table' and reply.err then return 'error' end
 return type(reply)
@@ -20,9 +20,9 @@ export const scriptErrorsCheck: Check = {
   optional: true,
   needsConnection: true,
   async run(context) {
-    const replyType = readResult(await evalScript(context, SCRIPT, [context.key("failing")]));
-    if (replyType === "error") return success("scripts can distinguish errors from values");
-    return problem(
+    const replyType = readResult(await evalScript(context, FAILING_COMMAND_SCRIPT, [context.key("failing")]));
+    if (replyType === "error") return successFinding("scripts can distinguish errors from values");
+    return problemFinding(
       "error",
       `redis.pcall returns an error as a plain ${replyType}`,
       "Use Redis 6.2 or newer, or Valkey. On this server, a failed read or write can look like a success.",

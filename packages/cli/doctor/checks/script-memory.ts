@@ -1,5 +1,5 @@
 import { evalScript } from "../database.ts";
-import { type Check, problem, rejectionFinding, success } from "../finding.ts";
+import { type Check, problemFinding, rejectionFinding, successFinding } from "../finding.ts";
 
 /** Allocates and retains ARGV[1] distinct 1 kB strings. */
 const ALLOCATE_SCRIPT = `
@@ -40,11 +40,11 @@ export const scriptMemoryCheck: Check = {
     for (const { kB, severity, cure } of MEMORY_REQUIREMENTS) {
       const reply = await allocate(kB);
       if ("error" in reply)
-        return problem(severity, `a script could not allocate ${kB / 1000} MB: ${reply.error}`, cure, {
+        return problemFinding(severity, `a script could not allocate ${kB / 1000} MB: ${reply.error}`, cure, {
           bytes,
         });
       bytes = kB * 1000;
     }
-    return success(`at least ${bytes / 1_000_000} MB, enough for the largest script`, { bytes });
+    return successFinding(`at least ${bytes / 1_000_000} MB, enough for the largest script`, { bytes });
   },
 };

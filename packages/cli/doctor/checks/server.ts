@@ -4,12 +4,12 @@ import {
   type Check,
   classifyRejection,
   type Finding,
-  problem,
+  problemFinding,
   rejectionFinding,
-  success,
+  successFinding,
 } from "../finding.ts";
 
-const SAMPLES = 4;
+const ROUND_TRIP_SAMPLES = 4;
 /**
  * A round trip longer than this suggests that the database is in another region. Within a region, a round trip takes a
  * few milliseconds, or longer on a busy machine.
@@ -21,7 +21,7 @@ export const connectionCheck: Check = {
   async run(context) {
     const { database } = context;
     const roundTripTimes: number[] = [];
-    for (let i = 0; i < SAMPLES; i++) {
+    for (let i = 0; i < ROUND_TRIP_SAMPLES; i++) {
       const sentAt = performance.now();
       const reply = await catchNoResponse(database.ask(["TIME"]));
       if (reply instanceof NoResponseError)
@@ -46,7 +46,7 @@ export const connectionCheck: Check = {
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
     // The first sample includes connection setup.
     const roundTripMs = Math.min(...roundTripTimes.slice(1));
-    const finding = success(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms round trip`, {
+    const finding = successFinding(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms round trip`, {
       roundTripMs: Number(roundTripMs.toFixed(2)),
       ...(server && { server }),
     });
@@ -73,7 +73,7 @@ export const clockCheck: Check = {
   optional: true,
   async run(context) {
     const { database } = context;
-    let best = { roundTripMs: Number.POSITIVE_INFINITY, aheadMs: 0 };
+    let fastestSample = { roundTripMs: Number.POSITIVE_INFINITY, aheadMs: 0 };
     for (let i = 0; i < CLOCK_SAMPLES; i++) {
       const sentAt = Date.now();
       const reply = await database.ask(["TIME"]);
@@ -86,17 +86,17 @@ export const clockCheck: Check = {
       const [seconds, micros] = (reply.result as unknown[]).map(Number);
       const serverTimeMs = (seconds ?? Number.NaN) * 1000 + (micros ?? Number.NaN) / 1000;
       if (!Number.isFinite(serverTimeMs))
-        return problem("error", "TIME did not return a valid time", "Connect directly to the server.");
+        return problemFinding("error", "TIME did not return a valid time", "Connect directly to the server.");
       const roundTripMs = receivedAt - sentAt;
-      if (roundTripMs < best.roundTripMs)
-        best = { roundTripMs, aheadMs: Math.round(serverTimeMs - (sentAt + receivedAt) / 2) };
+      if (roundTripMs < fastestSample.roundTripMs)
+        fastestSample = { roundTripMs, aheadMs: Math.round(serverTimeMs - (sentAt + receivedAt) / 2) };
     }
-    const { aheadMs, roundTripMs } = best;
+    const { aheadMs, roundTripMs } = fastestSample;
     const data = { serverAheadMs: aheadMs, uncertainMs: Math.ceil(roundTripMs / 2) + 1 };
     const skewMs = Math.abs(aheadMs);
     if (skewMs <= MAX_SKEW_MS)
-      return success(`within ${Math.max(skewMs, data.uncertainMs)} ms of this machine's clock`, data);
-    return problem(
+      return successFinding(`within ${Math.max(skewMs, data.uncertainMs)} ms of this machine's clock`, data);
+    return problemFinding(
       "warning",
       `${(skewMs / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's clock`,
       "Sync the clocks with NTP. Locks aren't affected, but a job may be matched to the wrong scheduled time.",
@@ -112,11 +112,11 @@ export const evictionCheck: Check = {
   async run({ database }) {
     const info = await readInfo(database, "memory");
     const policy = info?.get("maxmemory_policy") ?? (await readConfig("maxmemory-policy"));
-    const limit = info?.get("maxmemory") ?? (await readConfig("maxmemory"));
+    const maxMemory = info?.get("maxmemory") ?? (await readConfig("maxmemory"));
     if (typeof policy !== "string") return unreadablePolicyFinding(policy, database.host);
-    if (policy === "noeviction") return success("keys are never evicted (noeviction)", { policy });
-    const limited = limit !== "0";
-    return problem(
+    if (policy === "noeviction") return successFinding("keys are never evicted (noeviction)", { policy });
+    const limited = maxMemory !== "0";
+    return problemFinding(
       limited ? "error" : "warning",
       limited
         ? `${policy}: a lock may be evicted while it is held`

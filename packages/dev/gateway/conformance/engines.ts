@@ -2,12 +2,12 @@ import { Redis, type RedisConfigNodejs } from "@upstash/redis";
 import { afterAll, afterEach, beforeAll, beforeEach, describe } from "vitest";
 import { realRedis } from "../../testing/node/index.ts";
 import type { Gateway, GatewayOptions } from "../index.ts";
-import { type RestClient, startTestGateway, TOKEN } from "../test-client.ts";
+import { type RestClient, startTestGateway, TEST_TOKEN } from "../test-client.ts";
 
 /** A gateway and its engine, available while tests run. Each test starts with an empty database. */
-export interface Fixture {
+export interface GatewayFixture {
   readonly gateway: Gateway;
-  readonly wire: RestClient;
+  readonly client: RestClient;
   readonly admin: RestClient;
 }
 
@@ -22,31 +22,31 @@ export const ENGINES = [
 /** Runs the tests against each engine, on separate gateways with faults enabled. */
 export function describeEachEngine(
   title: string,
-  tests: (fixture: Fixture) => void,
+  defineTests: (fixture: GatewayFixture) => void,
   options: Omit<GatewayOptions, "port" | "redisUrl" | "redisServer"> = {},
 ): void {
-  for (const { name, ...engine } of ENGINES) {
+  for (const { name, ...engineOptions } of ENGINES) {
     describe(`${title} [${name}]`, () => {
-      const server = {} as Fixture;
+      const fixture = {} as GatewayFixture;
       beforeAll(async () => {
         const gateway = await startTestGateway({
           faults: true,
           adminToken: ADMIN_TOKEN,
           ...options,
-          ...engine,
+          ...engineOptions,
         });
-        Object.assign(server, { gateway, wire: gateway.wire, admin: gateway.wire.as(ADMIN_TOKEN) });
+        Object.assign(fixture, { gateway, client: gateway.client, admin: gateway.client.as(ADMIN_TOKEN) });
       });
       beforeEach(async () => {
-        await server.gateway.command("FLUSHALL");
-        await server.gateway.command("SCRIPT", "FLUSH");
+        await fixture.gateway.command("FLUSHALL");
+        await fixture.gateway.command("SCRIPT", "FLUSH");
       });
-      afterEach(() => server.gateway.faults.clear());
-      afterAll(() => server.gateway?.close());
-      tests(server);
+      afterEach(() => fixture.gateway.faults.clear());
+      afterAll(() => fixture.gateway?.close());
+      defineTests(fixture);
     });
   }
 }
 
-export const redisClient = (fixture: Fixture, config: Partial<RedisConfigNodejs> = {}): Redis =>
-  new Redis({ url: fixture.gateway.url, token: TOKEN, ...config });
+export const redisClient = (fixture: GatewayFixture, config: Partial<RedisConfigNodejs> = {}): Redis =>
+  new Redis({ url: fixture.gateway.url, token: TEST_TOKEN, ...config });

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from "vitest";
-import { openStream, TOKEN } from "../test-client.ts";
+import { openStream, TEST_TOKEN } from "../test-client.ts";
 import { ADMIN_TOKEN, describeEachEngine } from "./engines.ts";
 
 const SET = ["SET", "key", "value"];
@@ -7,7 +7,7 @@ const SET = ["SET", "key", "value"];
 describeEachEngine("gateway fault injection", (server) => {
   const faults = () => server.gateway.faults;
   const stored = () => server.gateway.command("GET", "key");
-  const set = (signal?: AbortSignal) => server.wire.ask("/", { body: SET, ...(signal && { signal }) });
+  const set = (signal?: AbortSignal) => server.client.ask("/", { body: SET, ...(signal && { signal }) });
   const statuses = async (count: number) => {
     const seen: number[] = [];
     for (let i = 0; i < count; i++) seen.push((await set()).status);
@@ -16,7 +16,7 @@ describeEachEngine("gateway fault injection", (server) => {
 
   afterEach(async () => {
     faults().clear();
-    expect((await server.wire.run("PING")).json, "nothing is left behind").toEqual({ result: "PONG" });
+    expect((await server.client.run("PING")).json, "nothing is left behind").toEqual({ result: "PONG" });
   });
 
   it.each([
@@ -56,17 +56,17 @@ describeEachEngine("gateway fault injection", (server) => {
   });
 
   it("flush-scripts empties the script cache before the request", async () => {
-    const { json } = await server.wire.run("SCRIPT", "LOAD", "return 7");
+    const { json } = await server.client.run("SCRIPT", "LOAD", "return 7");
     const byDigest = ["EVALSHA", (json as { result: string }).result, "0"];
-    expect((await server.wire.run(...byDigest)).json).toEqual({ result: 7 });
+    expect((await server.client.run(...byDigest)).json).toEqual({ result: 7 });
     faults().inject({ action: "flush-scripts" });
-    expect((await server.wire.run(...byDigest)).json).toEqual({
+    expect((await server.client.run(...byDigest)).json).toEqual({
       error: expect.stringMatching(/^NOSCRIPT /),
     });
   });
 
   it("cut-stream disconnects an open stream and ends its subscription", async () => {
-    const stream = await openStream(server.wire, "/subscribe/channel");
+    const stream = await openStream(server.client, "/subscribe/channel");
     await stream.lines(1);
     faults().inject({ action: "cut-stream" });
     await expect.poll(() => stream.state, { timeout: 3_000, interval: 5 }).toBe("broken");
@@ -75,8 +75,8 @@ describeEachEngine("gateway fault injection", (server) => {
 
   it("cut-stream waits for the next stream if none is open, and does not affect commands", async () => {
     faults().inject({ action: "cut-stream", delayMs: 50 });
-    expect((await server.wire.run("PING")).status).toBe(200);
-    const stream = await openStream(server.wire, "/subscribe/channel");
+    expect((await server.client.run("PING")).status).toBe(200);
+    const stream = await openStream(server.client, "/subscribe/channel");
     await expect.poll(() => stream.state, { timeout: 3_000, interval: 5 }).toBe("broken");
     expect(stream.data).toEqual(["subscribe,channel,1"]);
   });
@@ -101,17 +101,17 @@ describeEachEngine("gateway fault injection", (server) => {
       when: ({ commands }) => commands.some(([name]) => name === "GET"),
     });
     expect((await set()).status).toBe(200);
-    expect((await server.wire.run("GET", "key")).status).toBe(503);
-    expect((await server.wire.pipeline([SET])).status).toBe(503);
-    expect((await server.wire.pipeline([SET])).status).toBe(200);
+    expect((await server.client.run("GET", "key")).status).toBe(503);
+    expect((await server.client.pipeline([SET])).status).toBe(503);
+    expect((await server.client.pipeline([SET])).status).toBe(200);
   });
 
   it("latency() delays requests, responses, and stream events", async () => {
-    const stream = await openStream(server.wire, "/subscribe/channel");
+    const stream = await openStream(server.client, "/subscribe/channel");
     await stream.lines(1);
     faults().latency({ requestMs: 60, replyMs: 90 });
     let started = performance.now();
-    await server.wire.run("PING");
+    await server.client.run("PING");
     expect(performance.now() - started).toBeGreaterThanOrEqual(148);
     started = performance.now();
     await server.gateway.command("PUBLISH", "channel", "x");
@@ -123,16 +123,16 @@ describeEachEngine("gateway fault injection", (server) => {
   it("managing faults over HTTP requires the admin token, which can't run Redis commands", async () => {
     const body = { action: "status", status: 418, times: "Infinity", command: "set" };
     for (const [wire, query] of [
-      [server.wire, ""],
-      [server.wire, `?_token=${TOKEN}`],
-      [server.wire.as(undefined), `?_token=${ADMIN_TOKEN}`],
+      [server.client, ""],
+      [server.client, `?_token=${TEST_TOKEN}`],
+      [server.client.as(undefined), `?_token=${ADMIN_TOKEN}`],
     ] as const)
       expect((await wire.ask(`/admin/faults${query}`, { body })).status).toBe(401);
     expect(await statuses(1)).toEqual([200]);
     const { admin } = server;
     expect((await admin.ask("/admin/faults", { body })).status).toBe(200);
     expect(await statuses(2)).toEqual([418, 418]);
-    expect((await server.wire.run("PING")).status).toBe(200);
+    expect((await server.client.run("PING")).status).toBe(200);
     expect((await admin.ask("/admin/faults", { method: "DELETE" })).json).toHaveProperty("injected");
     expect(await statuses(1)).toEqual([200]);
     expect((await admin.run("PING")).status).toBe(401);

@@ -11,7 +11,7 @@ const INCR = "return redis.call('INCR', ARGV[1])";
 
 describeEachEngine("the allow-key-locking script flag", (server) => {
   const evaluate = async (script: string, key: string, ...args: string[]) =>
-    (await server.wire.run("EVAL", script, "1", key, ...args)).json;
+    (await server.client.run("EVAL", script, "1", key, ...args)).json;
 
   describe("a script that declares all its keys in KEYS", () => {
     const script = flagged("return {redis.call('INCRBY', KEYS[1], 2), redis.call('GET', KEYS[2])}");
@@ -19,14 +19,14 @@ describeEachEngine("the allow-key-locking script flag", (server) => {
 
     it("runs with EVALSHA using the SHA-1 of its unmodified source", async () => {
       const byDigest = async (digest: string) =>
-        (await server.wire.run("EVALSHA", digest, ...keysAndArgs)).json;
+        (await server.client.run("EVALSHA", digest, ...keysAndArgs)).json;
       const exists = async () =>
-        (await server.wire.run("script", "exists", sha1(script), sha1("other"))).json;
-      expect((await server.wire.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
+        (await server.client.run("script", "exists", sha1(script), sha1("other"))).json;
+      expect((await server.client.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
       expect(await exists()).toEqual({ result: [1, 0] });
       expect(await byDigest(sha1(script))).toEqual({ result: [2, null] });
       expect(await byDigest(sha1(script).toUpperCase())).toEqual({ result: [4, null] });
-      await server.wire.run("SCRIPT", "FLUSH");
+      await server.client.run("SCRIPT", "FLUSH");
       expect(await exists()).toEqual({ result: [0, 0] });
       expect(await byDigest(sha1(script))).toEqual({
         error: "NOSCRIPT No matching script. Please use EVAL.",
@@ -39,9 +39,9 @@ describeEachEngine("the allow-key-locking script flag", (server) => {
         ["EVALSHA", sha1(script), ...keysAndArgs],
       ];
       const results = (first: number) => [{ result: [first, null] }, { result: [first + 2, null] }];
-      expect((await server.wire.pipeline(commands)).json).toEqual(results(2));
-      await server.wire.run("SCRIPT", "FLUSH");
-      expect((await server.wire.multiExec(commands)).json).toEqual(results(6));
+      expect((await server.client.pipeline(commands)).json).toEqual(results(2));
+      await server.client.run("SCRIPT", "FLUSH");
+      expect((await server.client.multiExec(commands)).json).toEqual(results(6));
     });
 
     it("works with EVAL_RO and EVALSHA_RO", async () => {
@@ -50,13 +50,13 @@ describeEachEngine("the allow-key-locking script flag", (server) => {
         ["EVAL_RO", reader],
         ["EVALSHA_RO", sha1(reader)],
       ])
-        expect((await server.wire.run(...command, "1", "none")).json).toEqual({ result: null });
+        expect((await server.client.run(...command, "1", "none")).json).toEqual({ result: null });
     });
 
     it("isn't cached if it doesn't compile", async () => {
       const broken = flagged("return (");
-      expect((await server.wire.run("SCRIPT", "LOAD", broken)).status).toBe(400);
-      expect((await server.wire.run("SCRIPT", "EXISTS", sha1(broken))).json).toEqual({ result: [0] });
+      expect((await server.client.run("SCRIPT", "LOAD", broken)).status).toBe(400);
+      expect((await server.client.run("SCRIPT", "EXISTS", sha1(broken))).json).toEqual({ result: [0] });
     });
   });
 
@@ -86,7 +86,7 @@ describeEachEngine("the allow-key-locking script flag", (server) => {
   ])("is enforced if the shebang line also has a script name: %s", async (words) => {
     const script = `#!lua ${words}\n${INCR}`;
     expect(await evaluate(script, "count", "count")).toEqual({ result: 1 });
-    expect((await server.wire.run("EVALSHA", sha1(script), "1", "count", "count")).json).toEqual({
+    expect((await server.client.run("EVALSHA", sha1(script), "1", "count", "count")).json).toEqual({
       result: 2,
     });
     expect(await evaluate(script, "count", "other")).toEqual(dynamic("other"));
@@ -206,13 +206,13 @@ describeEachEngine(
       ["a script with other flags", `#!lua flags=no-cluster\n${INCR}`],
       ["a script with allow-key-locking", flagged(INCR)],
     ])("restricts %s to the keys in KEYS, with both EVAL and EVALSHA", async (_, script) => {
-      expect((await server.wire.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
+      expect((await server.client.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
       for (const [command, sent] of [
         ["EVAL", script],
         ["EVALSHA", sha1(script)],
       ]) {
         const run = async (key: string, built: string) =>
-          (await server.wire.run(command, sent, "1", key, built)).json;
+          (await server.client.run(command, sent, "1", key, built)).json;
         expect(await run("{a}:count", "{a}:count")).toEqual({ result: expect.any(Number) });
         expect(await run("{a}:count", "{a}:other")).toEqual(dynamic("{a}:other"));
         expect(await run("count", "other")).toEqual(dynamic("other"));
@@ -221,19 +221,19 @@ describeEachEngine(
     });
 
     it("rejects FLUSHDB inside a script but allows it as a standalone command", async () => {
-      expect((await server.wire.run("EVAL", "return redis.call('FLUSHDB')", "0")).status).toBe(400);
-      expect((await server.wire.run("FLUSHDB")).json).toEqual({ result: "OK" });
+      expect((await server.client.run("EVAL", "return redis.call('FLUSHDB')", "0")).status).toBe(400);
+      expect((await server.client.run("FLUSHDB")).json).toEqual({ result: "OK" });
     });
 
     it("reports script errors with the line numbers of the original source", async () => {
-      const { json } = await server.wire.run("EVAL", "local a = 1\nerror('here')", "0");
+      const { json } = await server.client.run("EVAL", "local a = 1\nerror('here')", "0");
       expect(json).toEqual({ error: expect.stringMatching(/user_script:2: here/) });
     });
 
     it("still supports the stop-script fault", async () => {
       server.gateway.faults.inject({ action: "stop-script", afterCalls: 1 });
       const script = "redis.call('INCR', KEYS[1]) return redis.call('INCR', KEYS[1])";
-      expect((await server.wire.run("EVAL", script, "1", "count")).json).toEqual({
+      expect((await server.client.run("EVAL", script, "1", "count")).json).toEqual({
         error: "ERR Error running script: execution timed out",
       });
       expect(await server.gateway.command("GET", "count")).toBe("1");
@@ -246,7 +246,7 @@ describeEachEngine(
   "a gateway with declaredKeysOnly: false",
   (server) => {
     const evaluate = async (script: string, key: string, built: string) =>
-      (await server.wire.run("EVAL", script, "1", key, built)).json;
+      (await server.client.run("EVAL", script, "1", key, built)).json;
 
     it.each([
       [

@@ -17,7 +17,7 @@ describeEachEngine("the gateway's usage meter", (server) => {
 
   it("counts a SET as one request, one command, and one billed command, and records its bytes", async () => {
     const body = JSON.stringify(["SET", "key", "größer"]);
-    const { text } = await server.wire.ask("/", { body });
+    const { text } = await server.client.ask("/", { body });
     expect(await read()).toEqual({
       requests: 1,
       commands: 1,
@@ -34,17 +34,17 @@ describeEachEngine("the gateway's usage meter", (server) => {
     "bills 4 commands for a script that makes 3 calls, and 2 extra for a transaction (%s script)",
     async (_, script) => {
       const keysAndArgs = ["1", "key", "value"];
-      const { json } = await server.wire.run("SCRIPT", "LOAD", script);
+      const { json } = await server.client.run("SCRIPT", "LOAD", script);
       const byDigest = ["EVALSHA", (json as { result: string }).result, ...keysAndArgs];
       const bySource = ["EVAL", script, ...keysAndArgs];
       await server.gateway.meter.reset();
-      await server.wire.run(...bySource);
+      await server.client.run(...bySource);
       expect(await read()).toMatchObject({ requests: 1, commands: 1, billedCommands: 4 });
-      await server.wire.run(...byDigest);
+      await server.client.run(...byDigest);
       expect(await read()).toMatchObject({ requests: 2, commands: 2, billedCommands: 8 });
-      await server.wire.pipeline([byDigest, bySource, ["GET", "key"]]);
+      await server.client.pipeline([byDigest, bySource, ["GET", "key"]]);
       expect(await read()).toMatchObject({ requests: 3, commands: 5, billedCommands: 17 });
-      await server.wire.multiExec([byDigest, ["SET", "key", "value"]]);
+      await server.client.multiExec([byDigest, ["SET", "key", "value"]]);
       expect(await read()).toMatchObject({ requests: 4, commands: 7, billedCommands: 24 });
     },
   );
@@ -55,7 +55,7 @@ describeEachEngine("the gateway's usage meter", (server) => {
     ["nothing for a command that the gateway rejects", 0, ["SELECT", "1"]],
   ])("bills %s", async (_, count, command) => {
     await server.gateway.command("SET", "text", "value");
-    await server.wire.run(...command);
+    await server.client.run(...command);
     expect(await read()).toMatchObject({ requests: 1, billedCommands: count });
   });
 
@@ -81,13 +81,13 @@ describeEachEngine("the gateway's usage meter", (server) => {
       ["flush-scripts", 3],
     ] as const) {
       server.gateway.faults.inject({ action });
-      await server.wire.run("SET", "key", "value").catch(() => {});
+      await server.client.run("SET", "key", "value").catch(() => {});
       expect(await billed(), action).toBe(count);
     }
   });
 
   it("counts an event stream as one request and its events as bytes sent", async () => {
-    const stream = await openStream(server.wire, "/subscribe/channel");
+    const stream = await openStream(server.client, "/subscribe/channel");
     await stream.lines(1);
     expect(await read()).toMatchObject({
       requests: 1,
@@ -98,17 +98,17 @@ describeEachEngine("the gateway's usage meter", (server) => {
   });
 
   it("keeps its counts when the engine restarts", async () => {
-    await server.wire.run("SET", "key", "value");
+    await server.client.run("SET", "key", "value");
     await server.gateway.engine.restart();
-    await server.wire.run("GET", "key");
+    await server.client.run("GET", "key");
     expect(await billed()).toBe(2);
   });
 
   it("can be read and reset over HTTP, and reading requires the admin token", async () => {
-    await server.wire.run("SET", "key", "value");
+    await server.client.run("SET", "key", "value");
     const { admin } = server;
     expect((await admin.ask("/admin/meter")).json).toMatchObject({ requests: 1, billedCommands: 1 });
-    expect((await server.wire.ask("/admin/meter")).status).toBe(401);
+    expect((await server.client.ask("/admin/meter")).status).toBe(401);
     expect((await admin.ask("/admin/meter", { method: "DELETE" })).json).toMatchObject({ requests: 0 });
     expect((await read()).requests).toBe(0);
   });

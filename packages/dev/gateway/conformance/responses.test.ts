@@ -20,18 +20,18 @@ describeEachEngine(
   (server) => {
     it("every response has a JSON body, a JSON content type, and a unique sync token, even for errors", async () => {
       const answers: TestResponse[] = await Promise.all([
-        server.wire.run("PING"),
-        server.wire.run("NO-SUCH-COMMAND"),
-        server.wire.run("SELECT", "1"),
-        server.wire.ask("/", { body: "no json" }),
-        server.wire.ask("/no/such/path"),
-        server.wire.as("wrong").run("PING"),
-        server.wire.ask("/ping", { method: "DELETE" }),
-        server.wire.pipeline([["PING"], ["NO-SUCH-COMMAND"]]),
-        server.wire.pipeline("no json"),
-        server.wire.multiExec([["PING"]]),
-        server.wire.multiExec([["NO-SUCH-COMMAND"]]),
-        server.wire.ask("/", { body: ["ECHO", "x".repeat(2 ** 20)] }),
+        server.client.run("PING"),
+        server.client.run("NO-SUCH-COMMAND"),
+        server.client.run("SELECT", "1"),
+        server.client.ask("/", { body: "no json" }),
+        server.client.ask("/no/such/path"),
+        server.client.as("wrong").run("PING"),
+        server.client.ask("/ping", { method: "DELETE" }),
+        server.client.pipeline([["PING"], ["NO-SUCH-COMMAND"]]),
+        server.client.pipeline("no json"),
+        server.client.multiExec([["PING"]]),
+        server.client.multiExec([["NO-SUCH-COMMAND"]]),
+        server.client.ask("/", { body: ["ECHO", "x".repeat(2 ** 20)] }),
       ]);
       expect(answers.map(({ status }) => status)).toEqual([
         200, 400, 400, 400, 400, 401, 405, 200, 400, 200, 400, 400,
@@ -67,40 +67,40 @@ describeEachEngine(
     ])(
       "the result of %j keeps its RESP2 type, with strings base64-encoded on request",
       async (command, result) => {
-        await server.wire.pipeline([
+        await server.client.pipeline([
           ["SET", "text", "12"],
           ["ZADD", "scores", "99.5", "a", "1e20", "b"],
           ["HSET", "hash", "a", "1", "b", "Grüße"],
           ["XADD", "stream", "1-1", "field", "value"],
         ]);
-        expect((await server.wire.run(...command)).json).toEqual({ result });
-        expect((await server.wire.runBase64(...command)).json).toEqual({ result: encoded(result) });
+        expect((await server.client.run(...command)).json).toEqual({ result });
+        expect((await server.client.runBase64(...command)).json).toEqual({ result: encoded(result) });
       },
     );
 
     it("a top-level OK result is never base64-encoded, because clients don't decode it", async () => {
-      expect((await server.wire.runBase64(...SET)).json).toEqual({ result: "OK" });
+      expect((await server.client.runBase64(...SET)).json).toEqual({ result: "OK" });
       const items = [{ result: "OK" }, { result: encoded("value") }];
-      expect((await server.wire.pipeline([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
-      expect((await server.wire.multiExec([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
+      expect((await server.client.pipeline([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
+      expect((await server.client.multiExec([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
     });
 
     it("64-bit integers are returned as JSON numbers without losing precision", async () => {
       const bits = ["BITFIELD", "bits", "SET", "i64", "0", "-9223372036854775808", "GET", "i64", "0"];
-      expect((await server.wire.run(...bits)).text).toBe('{"result":[0,-9223372036854775808]}');
-      expect((await server.wire.run("INCRBY", "big", "9223372036854775807")).text).toBe(
+      expect((await server.client.run(...bits)).text).toBe('{"result":[0,-9223372036854775808]}');
+      expect((await server.client.run("INCRBY", "big", "9223372036854775807")).text).toBe(
         '{"result":9223372036854775807}',
       );
     });
 
     it("invalid UTF-8 bytes are replaced with U+FFFD if base64 isn't requested", async () => {
-      await server.wire.ask("/set/key", { body: Uint8Array.of(0x61, 0xff, 0xc3, 0xa9) });
-      expect((await server.wire.run("GET", "key")).json).toEqual({ result: "a\ufffdé" });
+      await server.client.ask("/set/key", { body: Uint8Array.of(0x61, 0xff, 0xc3, 0xa9) });
+      expect((await server.client.run("GET", "key")).json).toEqual({ result: "a\ufffdé" });
     });
 
     it("the body is raw RESP2 if the request has Upstash-Response-Format: resp2", async () => {
       const resp2 = async (path: string, body: unknown): Promise<string> =>
-        (await server.wire.fetch(path, { body, headers: { "Upstash-Response-Format": "resp2" } })).text();
+        (await server.client.fetch(path, { body, headers: { "Upstash-Response-Format": "resp2" } })).text();
       expect(await resp2("/", ["SET", "key", "é"])).toBe("+OK\r\n");
       expect(await resp2("/", ["INCRBY", "n", "9223372036854775807"])).toBe(":9223372036854775807\r\n");
       expect(await resp2("/", lua("return redis.status_reply('42')"))).toBe("+42\r\n");
@@ -122,11 +122,11 @@ describeEachEngine(
     ])(
       "the failing command %j returns its error message and doesn't stop the rest of a pipeline",
       async (command, error) => {
-        await server.wire.run(...SET);
-        const { status, json } = await server.wire.run(...command);
+        await server.client.run(...SET);
+        const { status, json } = await server.client.run(...command);
         expect([status, json]).toStrictEqual([400, { error }]);
-        expect((await server.wire.runBase64(...command)).json, "never in base64").toEqual({ error });
-        const batch = await server.wire.pipeline([command, ["GET", "key"], ["GET", "none"]]);
+        expect((await server.client.runBase64(...command)).json, "never in base64").toEqual({ error });
+        const batch = await server.client.pipeline([command, ["GET", "key"], ["GET", "none"]]);
         expect([batch.status, batch.json]).toStrictEqual([
           200,
           [{ error }, { result: "value" }, { result: null }],
@@ -138,11 +138,11 @@ describeEachEngine(
       // After a connection failure, clients resend everything up to five times.
       const large = { body: ["ECHO", "x".repeat(2 ** 21)] };
       for (let i = 0; i < 10; i++) {
-        expect((await server.wire.ask("/", large)).json).toEqual({
+        expect((await server.client.ask("/", large)).json).toEqual({
           error: expect.stringMatching(/^ERR max request size exceeded/),
         });
-        expect((await server.wire.as("wrong").ask("/", large)).status).toBe(401);
-        expect((await server.wire.run("PING")).json).toEqual({ result: "PONG" });
+        expect((await server.client.as("wrong").ask("/", large)).status).toBe(401);
+        expect((await server.client.run("PING")).json).toEqual({ result: "PONG" });
       }
     });
   },
@@ -158,7 +158,7 @@ describeEachEngine("a gateway transaction (/multi-exec)", (server) => {
       ["APPEND", "key", "!"],
       ["GET", "none"],
     ];
-    const { status, json } = await server.wire.multiExec(commands);
+    const { status, json } = await server.client.multiExec(commands);
     expect(status).toBe(200);
     expect(json).toStrictEqual([
       { result: "OK" },
@@ -171,14 +171,14 @@ describeEachEngine("a gateway transaction (/multi-exec)", (server) => {
 
   it("isn't interleaved with commands from concurrent requests", async () => {
     const writers = Array.from({ length: 40 }, (_, i) =>
-      server.wire.multiExec([
+      server.client.multiExec([
         ["SET", "key", `${i}`],
         ["APPEND", "log", "."],
         ["GET", "key"],
       ]),
     );
     const intruders = Array.from({ length: 40 }, (_, i) =>
-      i % 2 ? server.wire.run(...SET) : server.wire.pipeline([SET, ["PING"]]),
+      i % 2 ? server.client.run(...SET) : server.client.pipeline([SET, ["PING"]]),
     );
     await Promise.all(intruders);
     for (const [i, { json }] of (await Promise.all(writers)).entries())
@@ -191,10 +191,10 @@ describeEachEngine("a gateway transaction (/multi-exec)", (server) => {
     [["WATCH", "key"], /^ERR Command is not available/],
   ])("fails with 400 and runs nothing if it contains %j, which can't be queued", async (command, text) => {
     for (let i = 0; i < 5; i++) {
-      const { status, json } = await server.wire.multiExec([SET, command, ["SET", "other", "value"]]);
+      const { status, json } = await server.client.multiExec([SET, command, ["SET", "other", "value"]]);
       expect([status, json]).toStrictEqual([400, { error: expect.stringMatching(text) }]);
     }
-    const next = await server.wire.multiExec([["GET", "key"], ["PING"]]);
+    const next = await server.client.multiExec([["GET", "key"], ["PING"]]);
     expect(next.json).toEqual([{ result: null }, { result: "PONG" }]);
   });
 });

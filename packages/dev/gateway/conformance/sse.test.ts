@@ -8,7 +8,7 @@ describeEachEngine("a gateway event stream", (server) => {
 
   it("delivers a message published immediately after the response headers arrive", async () => {
     for (let i = 0; i < 20; i++) {
-      const stream = await openStream(server.wire, `/subscribe/channel-${i}`);
+      const stream = await openStream(server.client, `/subscribe/channel-${i}`);
       expect(await publish(`channel-${i}`, "at once")).toBe(1);
       expect(await stream.lines(2)).toEqual([`subscribe,channel-${i},1`, `message,channel-${i},at once`]);
       stream.leave();
@@ -16,7 +16,7 @@ describeEachEngine("a gateway event stream", (server) => {
   });
 
   it("sends each event as a data line and a blank line, with the payload unchanged", async () => {
-    const stream = await openStream(server.wire, "/subscribe/channel", {
+    const stream = await openStream(server.client, "/subscribe/channel", {
       headers: { "Upstash-Encoding": "base64" },
     });
     expect(stream.response.headers.get("content-type")).toMatch(/^text\/event-stream/);
@@ -30,12 +30,12 @@ describeEachEngine("a gateway event stream", (server) => {
 
   it("isn't left open by a HEAD request", async () => {
     const signal = AbortSignal.timeout(3_000);
-    await (await server.wire.fetch("/subscribe/channel", { method: "HEAD", signal })).text();
+    await (await server.client.fetch("/subscribe/channel", { method: "HEAD", signal })).text();
     await expect.poll(() => publish("channel", "x"), { timeout: 2_000, interval: 20 }).toBe(0);
   });
 
   it("delivers a message of almost 1 MiB intact", async () => {
-    const stream = await openStream(server.wire, "/subscribe/channel");
+    const stream = await openStream(server.client, "/subscribe/channel");
     const payload = "x".repeat(2 ** 20 - 1_000);
     await publish("channel", payload);
     await publish("channel", "after");
@@ -46,16 +46,16 @@ describeEachEngine("a gateway event stream", (server) => {
   });
 
   it("is disconnected if the client doesn't read it", async () => {
-    const response = await server.wire.fetch("/subscribe/channel");
+    const response = await server.client.fetch("/subscribe/channel");
     const payload = "x".repeat(2 ** 20);
     await expect.poll(() => publish("channel", payload), { timeout: 30_000, interval: 1 }).toBe(0);
     await expect(response.text()).rejects.toThrow("terminated");
   });
 
   it("sends OK and then the executed commands on /monitor", async () => {
-    const stream = await openStream(server.wire, "/monitor");
+    const stream = await openStream(server.client, "/monitor");
     expect(await stream.lines(1)).toEqual(['"OK"']);
-    await server.wire.run("GET", 'a "quoted" key');
+    await server.client.run("GET", 'a "quoted" key');
     const expected = /^\d+\.\d{6} \[0 [^\]]+\] "GET" "a \\"quoted\\" key"$/i;
     await expect.poll(() => stream.data.some((line) => expected.test(line)), { timeout: 3_000 }).toBe(true);
     stream.leave();
@@ -68,7 +68,7 @@ describeEachEngine("a gateway event stream", (server) => {
     ["/subscribe/größe", "größe"],
     ["/subscribe/a%2Fb%3Fc", "a/b?c"],
   ])("subscribes to the right channel for the path %s", async (path, channel) => {
-    const stream = await openStream(server.wire, path);
+    const stream = await openStream(server.client, path);
     expect(await publish(channel, "hello")).toBe(1);
     expect(await stream.lines(2)).toEqual([`subscribe,${channel},1`, `message,${channel},hello`]);
     stream.leave();
@@ -84,13 +84,13 @@ const tokens = [
 describeEachEngine(
   "gateway access tokens",
   (server) => {
-    const dashboard = () => server.wire.as("token-of-dashboard");
+    const dashboard = () => server.client.as("token-of-dashboard");
     const refused = { error: expect.stringMatching(/^NOPERM /) };
 
     it("only the configured tokens are accepted", async () => {
       for (const { token } of tokens)
-        expect((await server.wire.as(token).run("GET", "key")).json).toEqual({ result: null });
-      expect((await server.wire.run("PING")).status).toBe(401);
+        expect((await server.client.as(token).run("GET", "key")).json).toEqual({ result: null });
+      expect((await server.client.run("PING")).status).toBe(401);
     });
 
     const writing =

@@ -15,7 +15,7 @@ describeEachEngine("fault injection in Lua scripts", (server) => {
     server.gateway.faults.inject({ action: "stop-script", ...fault });
   const refusePublish = (times = 1) => server.gateway.faults.inject({ action: "refuse-publish", times });
   const pushed = () => server.gateway.command("LRANGE", "list", 0, -1);
-  const run = (script: string, ...args: string[]) => server.wire.run("EVAL", script, "1", "list", ...args);
+  const run = (script: string, ...args: string[]) => server.client.run("EVAL", script, "1", "list", ...args);
 
   it.each([
     ["plain", PUSHES],
@@ -23,7 +23,7 @@ describeEachEngine("fault injection in Lua scripts", (server) => {
     ["#!lua", `#!lua\n${PUSHES}`],
   ])("stop-script stops a %s script after any number of calls and keeps its writes", async (_, script) => {
     const digest = createHash("sha1").update(script).digest("hex");
-    const byDigest = async () => (await server.wire.run("EVALSHA", digest, "1", "list")).json;
+    const byDigest = async () => (await server.client.run("EVALSHA", digest, "1", "list")).json;
     const written: unknown[] = [];
     for (let afterCalls = 0; ; afterCalls++) {
       await server.gateway.command("DEL", "list");
@@ -57,7 +57,7 @@ describeEachEngine("fault injection in Lua scripts", (server) => {
     expect((await run(PUSHES)).json).toEqual(DONE);
     expect(server.gateway.faults.lastScript).toEqual({ calls: 3, stopped: false });
     stop({ afterCalls: Number.POSITIVE_INFINITY });
-    expect((await server.wire.multiExec([["EVAL", "return nil", "0"]])).json).toEqual([{ result: null }]);
+    expect((await server.client.multiExec([["EVAL", "return nil", "0"]])).json).toEqual([{ result: null }]);
     expect(server.gateway.faults.injected).toBe(before);
   });
 
@@ -65,7 +65,7 @@ describeEachEngine("fault injection in Lua scripts", (server) => {
     const before = server.gateway.faults.injected;
     stop({ times: 2, when: ({ commands }) => commands[0]?.includes("mine") === true });
     expect((await run(PUSHES, "other")).status).toBe(200);
-    expect((await server.wire.run("SET", "mine", "1")).status).toBe(200);
+    expect((await server.client.run("SET", "mine", "1")).status).toBe(200);
     for (const status of [400, 400, 200]) expect((await run(PUSHES, "mine")).status).toBe(status);
     expect(server.gateway.faults.injected - before).toBe(2);
   });
@@ -80,11 +80,11 @@ describeEachEngine("fault injection in Lua scripts", (server) => {
     const answers = [{ result: 1 }, { error: TIMED_OUT }, DONE, { result: 5 }];
     await server.gateway.meter.reset();
     stop({ afterCalls: 1 });
-    expect((await server.wire.pipeline(commands)).json).toEqual(answers);
+    expect((await server.client.pipeline(commands)).json).toEqual(answers);
     expect(await server.gateway.meter.read()).toMatchObject({ commands: 4, billedCommands: 8 });
     await server.gateway.command("DEL", "list");
     stop({ afterCalls: 1 });
-    expect((await server.wire.multiExec(commands)).json).toEqual(answers);
+    expect((await server.client.multiExec(commands)).json).toEqual(answers);
   });
 
   it.each([
@@ -173,12 +173,12 @@ describeEachEngine("an ACL user without channel permissions", (server) => {
   it("gets a permission error from Redis when publishing from a script or subscribing", async () => {
     await server.gateway.command("ACL", "SETUSER", "default", "resetchannels");
     try {
-      const { json } = await server.wire.run("EVAL", PUBLISHES, "1", "key");
+      const { json } = await server.client.run("EVAL", PUBLISHES, "1", "key");
       // The wording differs between Redis 7.0 and later engines.
       expect(json).toEqual({
         error: expect.stringMatching(/^ERR (The user executing the script|ACL failure)/),
       });
-      const stream = await server.wire.ask("/subscribe/channel");
+      const stream = await server.client.ask("/subscribe/channel");
       expect(stream).toMatchObject({ status: 400, json: { error: expect.stringMatching(/^NOPERM /) } });
     } finally {
       await server.gateway.command("ACL", "SETUSER", "default", "allchannels");

@@ -1,6 +1,6 @@
 import type { TokenAccess } from "../options.ts";
 import type { Reply } from "../reply.ts";
-import type { Argument } from "./connection.ts";
+import type { CommandArgument } from "./connection.ts";
 
 export interface CommandInfo {
   name: string;
@@ -8,7 +8,7 @@ export interface CommandInfo {
   /** Key specifications, encoded by {@link encodeKeySpec}. */
   keys: readonly string[];
   /** True if the command has subcommands, each with its own description. */
-  container: boolean;
+  hasSubcommands: boolean;
 }
 
 /** Commands by lowercase name. Subcommands use `container|sub`. */
@@ -20,10 +20,11 @@ const toArray = (reply: Reply | undefined): Reply[] => (Array.isArray(reply) ? r
 
 /** RESP2 represents maps as flat arrays of names and values. */
 const toFieldMap = (reply: Reply | undefined): Map<string, Reply> => {
-  const flat = toArray(reply);
-  const map = new Map<string, Reply>();
-  for (let i = 0; i + 1 < flat.length; i += 2) map.set(toText(flat[i]), flat[i + 1] as Reply);
-  return map;
+  const namesAndValues = toArray(reply);
+  const fieldMap = new Map<string, Reply>();
+  for (let i = 0; i + 1 < namesAndValues.length; i += 2)
+    fieldMap.set(toText(namesAndValues[i]), namesAndValues[i + 1] as Reply);
+  return fieldMap;
 };
 
 /**
@@ -38,48 +39,48 @@ const encodeKeySpec = (reply: Reply): string[] => {
     const values = toFieldMap(section.get("spec"));
     return [toText(section.get("type")), (field: string) => toText(values.get(field))] as const;
   };
-  const [searchType, searchField] = readSection("begin_search");
-  const [findType, findField] = readSection("find_keys");
+  const [searchType, readSearchField] = readSection("begin_search");
+  const [findKeysType, readFindKeysField] = readSection("find_keys");
   const startEncodings: Record<string, string> = {
-    index: `i,${searchField("index")},`,
-    keyword: `k,${searchField("startfrom")},${searchField("keyword")}`,
+    index: `i,${readSearchField("index")},`,
+    keyword: `k,${readSearchField("startfrom")},${readSearchField("keyword")}`,
   };
   const keyEncodings: Record<string, string> = {
-    range: `r,${findField("lastkey")},${findField("keystep")},${findField("limit")}`,
-    keynum: `n,${findField("keynumidx")},${findField("firstkey")},${findField("keystep")}`,
+    range: `r,${readFindKeysField("lastkey")},${readFindKeysField("keystep")},${readFindKeysField("limit")}`,
+    keynum: `n,${readFindKeysField("keynumidx")},${readFindKeysField("firstkey")},${readFindKeysField("keystep")}`,
   };
-  return searchType in startEncodings && findType in keyEncodings
-    ? [`${startEncodings[searchType]},${keyEncodings[findType]}`]
+  return searchType in startEncodings && findKeysType in keyEncodings
+    ? [`${startEncodings[searchType]},${keyEncodings[findKeysType]}`]
     : [];
 };
 
 /** Parses the `COMMAND` reply, which describes each command's flags and key positions. */
 export const readCommandTable = (reply: Reply): CommandTable => {
   const table = new Map<string, CommandInfo>();
-  const add = (entry: Reply) => {
+  const addCommand = (entry: Reply) => {
     const [name, , flags, , , , , , keySpecs, subcommands] = toArray(entry);
     table.set(toText(name).toLowerCase(), {
       name: toText(name).toLowerCase(),
       flags: new Set(toArray(flags).map(toText)),
       keys: toArray(keySpecs).flatMap(encodeKeySpec),
-      container: toArray(subcommands).length > 0,
+      hasSubcommands: toArray(subcommands).length > 0,
     });
-    toArray(subcommands).forEach(add);
+    toArray(subcommands).forEach(addCommand);
   };
-  toArray(reply).forEach(add);
+  toArray(reply).forEach(addCommand);
   return table;
 };
 
 export interface Command {
   /** Lowercased for comparisons. `args[0]` has the original spelling. */
   name: string;
-  args: readonly Argument[];
+  args: readonly CommandArgument[];
 }
 
-export const lowercaseArg = (argument: Argument | undefined): string | undefined =>
+export const lowercaseArg = (argument: CommandArgument | undefined): string | undefined =>
   argument?.toString().toLowerCase();
 
-export const createCommand = (args: readonly Argument[]): Command => ({
+export const createCommand = (args: readonly CommandArgument[]): Command => ({
   name: lowercaseArg(args[0]) ?? "",
   args,
 });
@@ -95,17 +96,17 @@ const UNAVAILABLE_COMMANDS = new Set([
 ]);
 
 /** These have the "blocking" flag but are allowed, because they only wait for replicas and return on their own. */
-const BOUNDED_WAITS = new Set(["wait", "waitaof"]);
+const REPLICA_WAIT_COMMANDS = new Set(["wait", "waitaof"]);
 
 /** Harmless commands that read-only tokens can run. They lack the "readonly" flag only because they don't read keys. */
-const READ_ONLY_ALLOWED = new Set(["command", "echo", "info", "ping", "script|exists", "time"]);
+const READ_ONLY_ALLOWED_COMMANDS = new Set(["command", "echo", "info", "ping", "script|exists", "time"]);
 
 /** Commands that read the whole database. Upstash does not allow them with read-only tokens. */
-const READ_ONLY_DENIED = new Set(["keys", "scan", "randomkey"]);
+const READ_ONLY_DENIED_COMMANDS = new Set(["keys", "scan", "randomkey"]);
 
 /** XREAD and XREADGROUP block only with the BLOCK option. */
 const isBlocking = (command: Command, flags: ReadonlySet<string> | undefined): boolean => {
-  if (!flags?.has("blocking") || BOUNDED_WAITS.has(command.name)) return false;
+  if (!flags?.has("blocking") || REPLICA_WAIT_COMMANDS.has(command.name)) return false;
   if (command.name !== "xread" && command.name !== "xreadgroup") return true;
   // Look for BLOCK only before STREAMS. The arguments after it are keys and IDs, and a key can be named "block".
   const lowercaseArgs = command.args.map(lowercaseArg);
@@ -121,15 +122,17 @@ export const findRejection = (
 ): Error | undefined => {
   const { name, args } = command;
   if (name === "") return new Error("ERR empty command");
-  const info = table.get(`${name}|${lowercaseArg(args[1])}`) ?? table.get(name);
-  if (UNAVAILABLE_COMMANDS.has(name) || isBlocking(command, info?.flags))
+  const commandInfo = table.get(`${name}|${lowercaseArg(args[1])}`) ?? table.get(name);
+  if (UNAVAILABLE_COMMANDS.has(name) || isBlocking(command, commandInfo?.flags))
     return new Error(
       `ERR Command is not available: '${name.toUpperCase()}'. See https://upstash.com/docs/redis/overall/rediscompatibility for details`,
     );
-  if (access === "full" || info === undefined) return undefined;
+  if (access === "full" || commandInfo === undefined) return undefined;
   const isReadOnly =
-    info.flags.has("readonly") || READ_ONLY_ALLOWED.has(info.name) || READ_ONLY_ALLOWED.has(name);
-  return isReadOnly && !READ_ONLY_DENIED.has(name)
+    commandInfo.flags.has("readonly") ||
+    READ_ONLY_ALLOWED_COMMANDS.has(commandInfo.name) ||
+    READ_ONLY_ALLOWED_COMMANDS.has(name);
+  return isReadOnly && !READ_ONLY_DENIED_COMMANDS.has(name)
     ? undefined
     : new Error(`NOPERM this user has no permissions to run the '${name}' command or its subcommand`);
 };

@@ -1,13 +1,13 @@
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import type { Reply } from "../reply.ts";
-import { type Argument, ErrorReply, encodeCommands, ReplyReader } from "./resp.ts";
+import { type CommandArgument, ErrorReply, encodeCommands, ReplyReader } from "./resp.ts";
 
-export { type Argument, ErrorReply };
+export { type CommandArgument, ErrorReply };
 
 /** Runs commands. Error replies resolve instead of rejecting. */
 export interface CommandRunner {
-  send(args: readonly Argument[]): Promise<Reply>;
+  send(args: readonly CommandArgument[]): Promise<Reply>;
 }
 
 /** The engine didn't respond, so the command may or may not have run. The message omits the URL and command. */
@@ -31,9 +31,9 @@ interface PendingCommand {
 export const handshakeCommands = (url: string): readonly (readonly string[])[] => {
   const { username, password, pathname } = new URL(url);
   const database = decodeURIComponent(pathname.slice(1));
-  const user = username === "" ? [] : [decodeURIComponent(username)];
+  const usernameArgs = username === "" ? [] : [decodeURIComponent(username)];
   return [
-    ...(password === "" ? [] : [["AUTH", ...user, decodeURIComponent(password)]]),
+    ...(password === "" ? [] : [["AUTH", ...usernameArgs, decodeURIComponent(password)]]),
     ...(/^0*$/.test(database) ? [] : [["SELECT", database]]),
   ];
 };
@@ -42,7 +42,7 @@ export const handshakeCommands = (url: string): readonly (readonly string[])[] =
 export class Connection implements CommandRunner {
   readonly #socket: Socket;
   readonly #options: ConnectionOptions | undefined;
-  readonly #pending: PendingCommand[] = [];
+  readonly #pendingCommands: PendingCommand[] = [];
   #replyTimer: NodeJS.Timeout | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
   #closeReason = "the Redis server closed the connection before it replied; the command may have run";
@@ -61,7 +61,8 @@ export class Connection implements CommandRunner {
     });
     socket.on("close", () => {
       clearTimeout(this.#replyTimer);
-      for (const { reject } of this.#pending.splice(0)) reject(new EngineUnavailableError(this.#closeReason));
+      for (const { reject } of this.#pendingCommands.splice(0))
+        reject(new EngineUnavailableError(this.#closeReason));
     });
   }
 
@@ -90,14 +91,14 @@ export class Connection implements CommandRunner {
    *
    * @throws EngineUnavailableError if the connection closes before the reply.
    */
-  send(args: readonly Argument[]): Promise<Reply> {
+  send(args: readonly CommandArgument[]): Promise<Reply> {
     return new Promise((resolve, reject) => {
       if (!this.isOpen)
         return reject(
           new EngineUnavailableError("the Redis server closed the connection; the command did not run"),
         );
-      this.#pending.push({ resolve, reject });
-      if (this.#pending.length === 1) this.#restartReplyTimer();
+      this.#pendingCommands.push({ resolve, reject });
+      if (this.#pendingCommands.length === 1) this.#restartReplyTimer();
       this.#write(args);
     });
   }
@@ -126,12 +127,12 @@ export class Connection implements CommandRunner {
   }
 
   #handleReply(reply: Reply): void {
-    this.#pending.shift()?.resolve(reply);
+    this.#pendingCommands.shift()?.resolve(reply);
     this.#restartReplyTimer();
     if (!(reply instanceof Error)) this.#onReply?.(reply);
   }
 
-  #write(args: readonly Argument[]): void {
+  #write(args: readonly CommandArgument[]): void {
     const socket = this.#socket;
     if (socket.writableCorked === 0) {
       socket.cork();
@@ -143,7 +144,7 @@ export class Connection implements CommandRunner {
   /** Restarts the reply timeout if commands are pending. */
   #restartReplyTimer(): void {
     clearTimeout(this.#replyTimer);
-    if (this.#pending.length === 0 || !this.#options) return;
+    if (this.#pendingCommands.length === 0 || !this.#options) return;
     this.#replyTimer = setTimeout(this.#options.onReplyTimeout, this.#options.replyTimeoutMs);
   }
 }

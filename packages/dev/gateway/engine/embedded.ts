@@ -3,18 +3,18 @@ import { type LocalServer, startLocalServer } from "./local-server.ts";
 
 /** A database server owned by the gateway. If it exits, the next request starts an empty one. */
 export class EmbeddedValkey {
-  readonly #program: string | undefined;
+  readonly #serverExecutable: string | undefined;
   readonly #onStart: () => void;
   #server: LocalServer | undefined;
   #url: Promise<string> | undefined;
-  #closed = false;
+  #isClosed = false;
 
   /**
-   * @param program - See {@link startLocalServer}.
+   * @param serverExecutable - See {@link startLocalServer}.
    * @param onStart - Called after each server starts. At that point, the server's statistics show exactly one command.
    */
-  constructor(program: string | undefined, onStart: () => void) {
-    this.#program = program;
+  constructor(serverExecutable: string | undefined, onStart: () => void) {
+    this.#serverExecutable = serverExecutable;
     this.#onStart = onStart;
   }
 
@@ -34,7 +34,7 @@ export class EmbeddedValkey {
   }
 
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     await this.#stop();
   }
 
@@ -43,8 +43,8 @@ export class EmbeddedValkey {
       const previousServer = this.#server;
       this.#server = undefined;
       await previousServer?.stop();
-      if (this.#closed) throw new Error("the gateway is closed");
-      this.#server = await startLocalServer(this.#program);
+      if (this.#isClosed) throw new Error("the gateway is closed");
+      this.#server = await startLocalServer(this.#serverExecutable);
       const { url } = this.#server;
       const connection = await Connection.open(url);
       // Don't attribute startup commands, such as configuration reads, to clients.

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../testing/node/index.ts";
 import { ENGINES } from "../conformance/engines.ts";
 import { type GatewayOptions, startGateway } from "../index.ts";
-import { isAlive, startTestGateway, type TestGateway, waitUntilBusy } from "../test-client.ts";
+import { isProcessAlive, startTestGateway, type TestGateway, waitUntilBusy } from "../test-client.ts";
 
 const ENDLESS = "while true do end";
 const open: TestGateway[] = [];
@@ -36,14 +36,14 @@ describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name:
   test("is restarted after a crash, and the in-flight request fails with 503", async () => {
     const gateway = await start();
     const before = enginesOf(process.pid);
-    const inFlight = gateway.wire.run("EVAL", ENDLESS, 0);
+    const inFlight = gateway.client.run("EVAL", ENDLESS, 0);
     await waitUntilBusy(gateway);
     for (const pid of before) process.kill(pid, "SIGKILL");
     expect(await inFlight).toMatchObject({
       status: 503,
       json: { error: expect.stringMatching(/^ERR the Redis server/) },
     });
-    expect(await gateway.wire.run("SET", "k", "v")).toMatchObject({ status: 200 });
+    expect(await gateway.client.run("SET", "k", "v")).toMatchObject({ status: 200 });
     expect(enginesOf(process.pid)).not.toEqual(before);
   });
 
@@ -51,22 +51,22 @@ describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name:
     const gateway = await start({ engineTimeoutMs: 300 });
     await gateway.command("SET", "k", "v");
     const answers = await Promise.all([
-      gateway.wire.run("EVAL", ENDLESS, 0),
-      gateway.wire.run("GET", "k"),
-      gateway.wire.multiExec([["GET", "k"]]),
+      gateway.client.run("EVAL", ENDLESS, 0),
+      gateway.client.run("GET", "k"),
+      gateway.client.multiExec([["GET", "k"]]),
     ]);
     for (const { status, json } of answers) {
       expect(status).toBe(503);
       expect(json).toEqual({ error: expect.any(String) });
     }
-    const empty = async () => expect((await gateway.wire.run("GET", "k")).json).toEqual({ result: null });
+    const empty = async () => expect((await gateway.client.run("GET", "k")).json).toEqual({ result: null });
     await vi.waitFor(empty, { timeout: 10_000 });
   });
 
   test("keeps its data if a WAIT exceeds engineTimeoutMs, and only that request fails", async () => {
     const gateway = await start({ engineTimeoutMs: 300 });
     await gateway.command("SET", "k", "v");
-    expect((await gateway.wire.run("WAIT", 1, 60_000)).status).toBe(503);
+    expect((await gateway.client.run("WAIT", 1, 60_000)).status).toBe(503);
     expect(await gateway.command("GET", "k")).toBe("v");
   });
 
@@ -89,13 +89,16 @@ describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name:
     // Terminals send SIGINT to the whole process group.
     process.kill(-(parent.pid as number), "SIGINT");
     expect(await once(parent, "message")).toEqual(["interrupted", undefined]);
-    expect(engines.filter(isAlive)).toHaveLength(1);
+    expect(engines.filter(isProcessAlive)).toHaveLength(1);
   });
 
   test("exits when its parent process is killed, even during an infinite script", async () => {
     const { parent, engines } = await startParent({});
     parent.kill("SIGKILL");
-    await vi.waitFor(() => expect(engines.filter(isAlive)).toEqual([]), { timeout: 5000, interval: 20 });
+    await vi.waitFor(() => expect(engines.filter(isProcessAlive)).toEqual([]), {
+      timeout: 5000,
+      interval: 20,
+    });
   });
 });
 
@@ -117,11 +120,11 @@ describe.skipIf(realRedis() === null)("a gateway with an external Redis server (
     const third = await startOne({ redisUrl: url(3) });
     const first = await startOne({ redisUrl: url(0) });
     await third.command("SET", "k", "v");
-    expect((await third.wire.multiExec([["GET", "k"]])).json).toEqual([{ result: "v" }]);
+    expect((await third.client.multiExec([["GET", "k"]])).json).toEqual([{ result: "v" }]);
     expect(await first.command("GET", "k")).toBe(null);
     await first.meter.reset();
     await third.meter.reset();
-    await third.wire.multiExec([
+    await third.client.multiExec([
       ["GET", "k"],
       ["GET", "k"],
     ]);
@@ -131,23 +134,23 @@ describe.skipIf(realRedis() === null)("a gateway with an external Redis server (
   test("responds with 503 while the server is down and doesn't resend the failed command", async () => {
     await using server = await startRedisServer();
     const gateway = await startOne({ redisUrl: server.url });
-    await gateway.wire.run("INCR", "n");
+    await gateway.client.run("INCR", "n");
     await server.kill();
-    expect(await gateway.wire.run("INCR", "n")).toMatchObject({
+    expect(await gateway.client.run("INCR", "n")).toMatchObject({
       status: 503,
       json: { error: expect.stringMatching(/^ERR the Redis server/) },
     });
     await server.restart();
-    expect((await gateway.wire.run("INCR", "n")).json).toEqual({ result: 1 });
-    expect((await gateway.wire.multiExec([["INCR", "n"]])).json).toEqual([{ result: 2 }]);
+    expect((await gateway.client.run("INCR", "n")).json).toEqual({ result: 1 });
+    expect((await gateway.client.multiExec([["INCR", "n"]])).json).toEqual([{ result: 2 }]);
   });
 
   test("responds with 503 if a script never ends, and recovers after SCRIPT KILL", async () => {
     await using server = await startRedisServer({ args: ["--busy-reply-threshold", "100"] });
     const gateway = await startOne({ redisUrl: server.url, engineTimeoutMs: 300 });
-    expect(await gateway.wire.run("EVAL", ENDLESS, 0)).toMatchObject({ status: 503 });
+    expect(await gateway.client.run("EVAL", ENDLESS, 0)).toMatchObject({ status: 503 });
     // The gateway must not kill the script, which may belong to another client.
-    expect(await gateway.wire.run("SCRIPT", "KILL")).toMatchObject({ json: { result: "OK" } });
+    expect(await gateway.client.run("SCRIPT", "KILL")).toMatchObject({ json: { result: "OK" } });
     await vi.waitFor(async () => expect(await gateway.command("PING")).toBe("PONG"));
   });
 });

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { GatewayOptions } from "../options.ts";
 import type { Reply } from "../reply.ts";
 import {
-  type Argument,
+  type CommandArgument,
   type CommandRunner,
   Connection,
   type ConnectionOptions,
@@ -12,7 +12,7 @@ import {
 import { EmbeddedValkey } from "./embedded.ts";
 
 /** Maximum idle connections kept for requests that need a dedicated one. */
-const IDLE_CONNECTIONS = 4;
+const MAX_IDLE_CONNECTIONS = 4;
 /** A healthy engine responds to PING within this time, even on a busy machine. */
 const PROBE_TIMEOUT_MS = 1_000;
 const CONNECT_ATTEMPTS = 20;
@@ -26,17 +26,17 @@ export interface CommandEngine {
   /** Runs `fn` with exclusive access to a connection. */
   withDedicatedConnection<T>(fn: (connection: CommandRunner) => Promise<T>): Promise<T>;
   /** Runs an internal command, which isn't metered. */
-  sendInternal(connection: CommandRunner, args: readonly Argument[]): Promise<Reply>;
+  sendInternal(connection: CommandRunner, args: readonly CommandArgument[]): Promise<Reply>;
 }
 
 export class Engine implements CommandEngine {
   readonly kind: "embedded" | "redis";
   readonly #options: EngineOptions;
-  readonly #embedded: EmbeddedValkey | undefined;
+  readonly #embeddedServer: EmbeddedValkey | undefined;
   #sharedConnection: Promise<Connection> | undefined;
   #idleConnections: Connection[] = [];
   #openConnections = new Set<Connection>();
-  #closed = false;
+  #isClosed = false;
   /** The number of internal commands the current engine has run. */
   internalCalls = 0;
 
@@ -44,13 +44,13 @@ export class Engine implements CommandEngine {
     this.#options = options;
     this.kind = options.redisUrl === undefined ? "embedded" : "redis";
     if (options.redisUrl !== undefined) return;
-    this.#embedded = new EmbeddedValkey(options.redisServer, () => {
+    this.#embeddedServer = new EmbeddedValkey(options.redisServer, () => {
       this.internalCalls = 1;
     });
   }
 
   get origin(): string {
-    return this.#embedded?.name ?? `at ${new URL(this.#options.redisUrl as string).host}`;
+    return this.#embeddedServer?.name ?? `at ${new URL(this.#options.redisUrl as string).host}`;
   }
 
   /** Reconnects if the connection was lost. */
@@ -58,10 +58,13 @@ export class Engine implements CommandEngine {
     if (this.#sharedConnection === undefined) {
       const connectionPromise = this.open();
       this.#sharedConnection = connectionPromise;
-      const clearShared = () => {
+      const clearSharedConnection = () => {
         if (this.#sharedConnection === connectionPromise) this.#sharedConnection = undefined;
       };
-      connectionPromise.then((connection) => connection.onClose(clearShared), clearShared);
+      connectionPromise.then(
+        (connection) => connection.onClose(clearSharedConnection),
+        clearSharedConnection,
+      );
     }
     return this.#sharedConnection;
   }
@@ -70,7 +73,7 @@ export class Engine implements CommandEngine {
     const connection = this.#idleConnections.pop() ?? (await this.open());
     try {
       const result = await fn(connection);
-      if (connection.isOpen && this.#idleConnections.length < IDLE_CONNECTIONS)
+      if (connection.isOpen && this.#idleConnections.length < MAX_IDLE_CONNECTIONS)
         this.#idleConnections.push(connection);
       else connection.close();
       return result;
@@ -83,7 +86,7 @@ export class Engine implements CommandEngine {
 
   /** Opens a connection that the caller must close. */
   async open(): Promise<Connection> {
-    if (this.#closed) throw new EngineUnavailableError("the gateway is closed");
+    if (this.#isClosed) throw new EngineUnavailableError("the gateway is closed");
     const connection: Connection = await this.#connect({
       replyTimeoutMs: this.#options.engineTimeoutMs,
       onReplyTimeout: () => void this.#handleReplyTimeout(connection),
@@ -91,13 +94,13 @@ export class Engine implements CommandEngine {
     this.#openConnections.add(connection);
     connection.onClose(() => {
       this.#openConnections.delete(connection);
-      this.#idleConnections = this.#idleConnections.filter((idle) => idle !== connection);
+      this.#idleConnections = this.#idleConnections.filter((idleConnection) => idleConnection !== connection);
     });
-    if (this.#closed) connection.close();
+    if (this.#isClosed) connection.close();
     return connection;
   }
 
-  sendInternal(connection: CommandRunner, args: readonly Argument[]): Promise<Reply> {
+  sendInternal(connection: CommandRunner, args: readonly CommandArgument[]): Promise<Reply> {
     this.internalCalls++;
     return connection.send(args);
   }
@@ -105,29 +108,29 @@ export class Engine implements CommandEngine {
   /** Replaces an embedded engine with an empty one. With `redisUrl`, closes all connections and reconnects. */
   async restart(): Promise<void> {
     this.#closeConnections();
-    await this.#embedded?.restart();
+    await this.#embeddedServer?.restart();
     await this.shared();
   }
 
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#closeConnections();
-    await this.#embedded?.close();
+    await this.#embeddedServer?.close();
   }
 
   async #connect(options: ConnectionOptions): Promise<Connection> {
-    if (!this.#embedded) {
+    if (!this.#embeddedServer) {
       const url = this.#options.redisUrl as string;
       this.internalCalls += handshakeCommands(url).length;
       return Connection.open(url, options);
     }
     // After a crash, `url()` returns the dead server's URL until its exit is reported, so retry refused connections.
     for (let attempt = 1; ; attempt++) {
-      const url = await this.#embedded.url();
+      const url = await this.#embeddedServer.url();
       try {
         return await Connection.open(url, options);
       } catch (error) {
-        if (attempt === CONNECT_ATTEMPTS || this.#closed) throw error;
+        if (attempt === CONNECT_ATTEMPTS || this.#isClosed) throw error;
         await sleep(CONNECT_RETRY_DELAY_MS, undefined, { ref: false });
       }
     }
@@ -145,13 +148,13 @@ export class Engine implements CommandEngine {
     connection.close();
     // If the engine doesn't respond to PING either, it's stuck, for example in a script's infinite loop. Restart it,
     // which is only possible for an embedded engine.
-    if (!this.#embedded || this.#closed || (await this.#isResponsive())) return;
-    if (!this.#closed) await this.restart().catch(() => {});
+    if (!this.#embeddedServer || this.#isClosed || (await this.#isResponsive())) return;
+    if (!this.#isClosed) await this.restart().catch(() => {});
   }
 
   async #isResponsive(): Promise<boolean> {
-    const pingSucceeded = this.open().then(async (probe) => {
-      const reply = await this.sendInternal(probe, ["PING"]).finally(() => probe.close());
+    const pingSucceeded = this.open().then(async (probeConnection) => {
+      const reply = await this.sendInternal(probeConnection, ["PING"]).finally(() => probeConnection.close());
       return !(reply instanceof Error);
     });
     return Promise.race([pingSucceeded, sleep(PROBE_TIMEOUT_MS, false, { ref: false })]).catch(() => false);

@@ -1,7 +1,7 @@
 import type { Reply } from "../reply.ts";
 
 /** A command name or argument. Strings are sent as UTF-8, and buffers unchanged. */
-export type Argument = string | Buffer;
+export type CommandArgument = string | Buffer;
 
 /** An error reply from the engine. The message omits the leading "-". */
 export class ErrorReply extends Error {
@@ -15,7 +15,7 @@ const [ARRAY, BULK, ERROR, INTEGER, STATUS] = Buffer.from("*$-:+") as unknown as
 export class ReplyReader {
   readonly #onReply: (reply: Reply) => void;
   #chunks: Buffer[] = [];
-  #length = 0;
+  #bufferedBytes = 0;
   /** Bytes needed to parse the next part of a reply. */
   #bytesNeeded = 0;
   /** Incomplete arrays, outermost first. */
@@ -28,49 +28,50 @@ export class ReplyReader {
   /** @throws Error if these bytes are not RESP2. */
   read(chunk: Buffer): void {
     this.#chunks.push(chunk);
-    this.#length += chunk.length;
-    if (this.#length < this.#bytesNeeded) return;
+    this.#bufferedBytes += chunk.length;
+    if (this.#bufferedBytes < this.#bytesNeeded) return;
     const bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
     this.#bytesNeeded = 0;
     let offset = 0;
-    while (this.#bytesNeeded === 0 && offset < bytes.length) offset = this.#readPart(bytes, offset);
-    const rest = bytes.subarray(offset);
-    this.#chunks = rest.length === 0 ? [] : [rest];
-    this.#length = rest.length;
+    while (this.#bytesNeeded === 0 && offset < bytes.length) offset = this.#readElement(bytes, offset);
+    const unreadBytes = bytes.subarray(offset);
+    this.#chunks = unreadBytes.length === 0 ? [] : [unreadBytes];
+    this.#bufferedBytes = unreadBytes.length;
   }
 
   /** Reads the part that starts at `at`, and returns where the next one starts. */
-  #readPart(bytes: Buffer, offset: number): number {
-    const end = bytes.indexOf(CR, offset);
-    if (end === -1 || end + 1 === bytes.length) return this.#waitForBytes(offset, bytes.length - offset + 1);
-    const line = bytes.subarray(offset + 1, end);
-    const next = end + 2;
+  #readElement(bytes: Buffer, offset: number): number {
+    const lineEnd = bytes.indexOf(CR, offset);
+    if (lineEnd === -1 || lineEnd + 1 === bytes.length)
+      return this.#waitForBytes(offset, bytes.length - offset + 1);
+    const line = bytes.subarray(offset + 1, lineEnd);
+    const nextOffset = lineEnd + 2;
     switch (bytes[offset]) {
       case STATUS:
-        this.#add(line.toString());
-        return next;
+        this.#addValue(line.toString());
+        return nextOffset;
       case ERROR:
-        this.#add(new ErrorReply(line.toString()));
-        return next;
+        this.#addValue(new ErrorReply(line.toString()));
+        return nextOffset;
       case INTEGER:
-        this.#add(BigInt(line.toString()));
-        return next;
+        this.#addValue(BigInt(line.toString()));
+        return nextOffset;
       case BULK: {
         const length = Number(line);
         if (length < 0) {
-          this.#add(null);
-          return next;
+          this.#addValue(null);
+          return nextOffset;
         }
-        const bulkEnd = next + length + 2;
+        const bulkEnd = nextOffset + length + 2;
         if (bulkEnd > bytes.length) return this.#waitForBytes(offset, bulkEnd - offset);
-        this.#add(bytes.subarray(next, next + length));
+        this.#addValue(bytes.subarray(nextOffset, nextOffset + length));
         return bulkEnd;
       }
       case ARRAY: {
         const length = Number(line);
         if (length > 0) this.#openArrays.push({ items: [], length });
-        else this.#add(length < 0 ? null : []);
-        return next;
+        else this.#addValue(length < 0 ? null : []);
+        return nextOffset;
       }
       default:
         throw new Error("the reply is not in the Redis protocol");
@@ -82,7 +83,7 @@ export class ReplyReader {
     return offset;
   }
 
-  #add(reply: Reply): void {
+  #addValue(reply: Reply): void {
     let value = reply;
     for (let array = this.#openArrays.at(-1); array; array = this.#openArrays.at(-1)) {
       array.items.push(value);
@@ -94,22 +95,22 @@ export class ReplyReader {
   }
 }
 
-export const encodeCommands = (commands: readonly (readonly Argument[])[]): Buffer => {
+export const encodeCommands = (commands: readonly (readonly CommandArgument[])[]): Buffer => {
   const chunks: Buffer[] = [];
-  let text = "";
+  let pendingText = "";
   for (const args of commands) {
-    text += `*${args.length}\r\n`;
+    pendingText += `*${args.length}\r\n`;
     for (const arg of args) {
-      text += `$${Buffer.byteLength(arg)}\r\n`;
-      if (typeof arg === "string") text += arg;
+      pendingText += `$${Buffer.byteLength(arg)}\r\n`;
+      if (typeof arg === "string") pendingText += arg;
       else {
-        chunks.push(Buffer.from(text), arg);
-        text = "";
+        chunks.push(Buffer.from(pendingText), arg);
+        pendingText = "";
       }
-      text += "\r\n";
+      pendingText += "\r\n";
     }
   }
-  chunks.push(Buffer.from(text));
+  chunks.push(Buffer.from(pendingText));
   // Skip the copy if there's only one chunk, which is the usual case because most commands contain only strings.
   return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
 };

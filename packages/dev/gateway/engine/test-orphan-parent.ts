@@ -9,7 +9,7 @@ if (process.env.CATCHES_CTRL_C) {
   // Give the engine time to exit if it also received the signal.
   process.on("SIGINT", () => setTimeout(() => process.send?.("interrupted"), 300));
 } else {
-  void gateway.wire.run("EVAL", "while true do end", "0").catch(() => {});
+  void gateway.client.run("EVAL", "while true do end", "0").catch(() => {});
   await waitUntilBusy(gateway);
 }
 process.send?.("ready");

@@ -7,11 +7,11 @@ import { type FindScriptFault, ScriptFaultInjector } from "../scripts/fault-inje
 import { KeyLocking, type KeyLockingOptions, type PreparedCommand } from "../scripts/key-locking.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
-const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
+const NO_SCRIPT_ERROR = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-const finalizeReply = (prepared: PreparedCommand | undefined, rawReply: Reply): Reply => {
-  const reply = prepared?.reply ? prepared.reply(rawReply) : rawReply;
-  return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT : reply;
+const finalizeReply = (preparedCommand: PreparedCommand | undefined, rawReply: Reply): Reply => {
+  const reply = preparedCommand?.reply ? preparedCommand.reply(rawReply) : rawReply;
+  return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT_ERROR : reply;
 };
 
 const waitsForReplicas = (command: Command): boolean => command.name === "wait" || command.name === "waitaof";
@@ -44,8 +44,8 @@ export class Executor {
       const send = async (command: Command): Promise<Reply> => {
         const rejection = findRejection(command, access, this.#serverInfo.commands);
         if (rejection) return rejection;
-        const prepared = await this.#prepare(connection, command, findFault);
-        return finalizeReply(prepared, await connection.send(prepared.args));
+        const preparedCommand = await this.#prepare(connection, command, findFault);
+        return finalizeReply(preparedCommand, await connection.send(preparedCommand.args));
       };
       if (!findFault) return Promise.all(commands.map(send));
       // Send the commands one at a time to keep them in order. Before a fault is injected into a script, we have to
@@ -75,22 +75,22 @@ export class Executor {
     }
     if (commands.length === 0) return [];
     return this.#engine.withDedicatedConnection(async (connection) => {
-      const prepared = await Promise.all(
+      const preparedCommands = await Promise.all(
         commands.map((command) => this.#prepare(connection, command, findFault)),
       );
       // Meter MULTI and EXEC, because clients are billed for them.
       const multiReply = connection.send(["MULTI"]);
-      const queuedReplies = prepared.map(({ args }) => connection.send(args));
+      const queuedReplies = preparedCommands.map(({ args }) => connection.send(args));
       const execReply = connection.send(["EXEC"]);
       const allReplies = await Promise.all([multiReply, ...queuedReplies, execReply]);
       const replies = allReplies.at(-1);
       if (Array.isArray(replies)) {
-        return replies.map((reply, i) => finalizeReply(prepared[i], reply));
+        return replies.map((reply, i) => finalizeReply(preparedCommands[i], reply));
       }
       // EXECABORT doesn't include the reason, but the rejected command's error does.
       const cause = allReplies.find((item) => item instanceof Error);
       const rejection = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
-      for (const { reply } of prepared) reply?.(rejection);
+      for (const { reply } of preparedCommands) reply?.(rejection);
       return rejection;
     });
   }
@@ -100,9 +100,12 @@ export class Executor {
     command: Command,
     findFault: FindScriptFault | undefined,
   ): PreparedCommand | Promise<PreparedCommand> {
-    const prepared = this.#keyLocking.prepare(command);
-    this.#faultInjector?.cacheSource(prepared);
-    return (findFault && this.#faultInjector?.prepare(connection, command, prepared, findFault)) ?? prepared;
+    const preparedCommand = this.#keyLocking.prepare(command);
+    this.#faultInjector?.cacheSource(preparedCommand);
+    return (
+      (findFault && this.#faultInjector?.prepare(connection, command, preparedCommand, findFault)) ??
+      preparedCommand
+    );
   }
 }
 
@@ -117,17 +120,18 @@ interface ServerInfo {
 /** Throws if the engine is unreachable or authentication fails. */
 export const readServerInfo = async (engine: CommandEngine): Promise<ServerInfo> => {
   const connection = await engine.shared();
-  const [commands, server] = await Promise.all([
+  const [commands, infoReply] = await Promise.all([
     engine.sendInternal(connection, ["COMMAND"]),
     engine.sendInternal(connection, ["INFO", "server"]),
   ]);
   if (commands instanceof Error) throw new Error(`the Redis server rejected COMMAND: ${commands.message}`);
-  const version = (engine: string) => new RegExp(`^${engine}_version:(\\S+)`, "m").exec(String(server))?.[1];
+  const versionOf = (engineName: string) =>
+    new RegExp(`^${engineName}_version:(\\S+)`, "m").exec(String(infoReply))?.[1];
   // Valkey also reports the version of Redis that it is compatible with.
-  const valkey = version("valkey");
+  const valkeyVersion = versionOf("valkey");
   return {
     commands: readCommandTable(commands),
-    name: valkey ? `Valkey ${valkey}` : `Redis ${version("redis")}`,
-    valkey: valkey !== undefined,
+    name: valkeyVersion ? `Valkey ${valkeyVersion}` : `Redis ${versionOf("redis")}`,
+    valkey: valkeyVersion !== undefined,
   };
 };

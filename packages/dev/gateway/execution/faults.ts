@@ -1,7 +1,7 @@
 import type { FindScriptFault } from "../scripts/fault-injector.ts";
 import type { ScriptRun } from "../scripts/fault-wrapper.ts";
 
-const ACTIONS = [
+const FAULT_ACTIONS = [
   "drop-reply",
   "drop-request",
   "delay-request",
@@ -16,7 +16,7 @@ const ACTIONS = [
 ] as const;
 
 /** The kinds of faults. */
-export type FaultAction = (typeof ACTIONS)[number];
+export type FaultAction = (typeof FAULT_ACTIONS)[number];
 
 /** Request details that a fault can match on. */
 export interface FaultRequest {
@@ -95,24 +95,24 @@ interface ActiveFault {
 const SCRIPT_ACTIONS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
 
 /** Checks for a valid timer delay. HTTP input can be any type. */
-const isDelay = (ms: unknown): boolean => typeof ms === "number" && ms >= 0 && ms < 2 ** 31;
+const isValidDelay = (ms: unknown): boolean => typeof ms === "number" && ms >= 0 && ms < 2 ** 31;
 
 interface OpenStream {
   request: FaultRequest;
   cut(): void;
 }
 
-export class Faults implements FaultControl {
-  readonly allowed: boolean;
+export class FaultRegistry implements FaultControl {
+  readonly isEnabled: boolean;
   requestMs: number;
   replyMs: number;
   injected = 0;
   lastScript: ScriptRun | undefined;
   #activeFaults: ActiveFault[] = [];
-  readonly #streams = new Set<OpenStream>();
+  readonly #openStreams = new Set<OpenStream>();
 
-  constructor(allowed: boolean, latencyMs: number) {
-    this.allowed = allowed;
+  constructor(isEnabled: boolean, latencyMs: number) {
+    this.isEnabled = isEnabled;
     this.requestMs = latencyMs;
     this.replyMs = latencyMs;
   }
@@ -120,24 +120,24 @@ export class Faults implements FaultControl {
   inject(fault: Fault): void {
     this.#assertEnabled();
     const { action, times = 1, delayMs = 0, status = 503, afterCalls = 0 } = fault;
-    if (!ACTIONS.includes(action)) throw new TypeError(`unknown fault action: ${String(action)}`);
+    if (!FAULT_ACTIONS.includes(action)) throw new TypeError(`unknown fault action: ${String(action)}`);
     if (!(times > 0)) throw new TypeError("times: must be greater than 0");
-    if (!isDelay(delayMs)) throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
+    if (!isValidDelay(delayMs)) throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
     if (!(status >= 200 && status <= 599)) throw new TypeError("status: must be from 200 to 599");
     if (!(afterCalls >= 0)) throw new TypeError("afterCalls: must be at least 0");
-    const active = { fault, left: times, running: 0 };
-    this.#activeFaults.push(active);
+    const activeFault = { fault, left: times, running: 0 };
+    this.#activeFaults.push(activeFault);
     if (action !== "cut-stream") return;
-    for (const { request, cut } of this.#streams) {
-      if (!this.#tryReserve(active, request)) continue;
-      this.#endReservation(active, true, true);
+    for (const { request, cut } of this.#openStreams) {
+      if (!this.#tryReserveUse(activeFault, request)) continue;
+      this.#endReservation(activeFault, true, true);
       cut();
     }
   }
 
   latency({ requestMs, replyMs }: { requestMs: number; replyMs: number }): void {
     this.#assertEnabled();
-    if (![requestMs, replyMs].every(isDelay))
+    if (![requestMs, replyMs].every(isValidDelay))
       throw new TypeError("latency: requestMs and replyMs must be at least 0 ms and less than 24 days");
     this.requestMs = requestMs;
     this.replyMs = replyMs;
@@ -153,16 +153,16 @@ export class Faults implements FaultControl {
   take(getRequest: () => FaultRequest, isStream: boolean): readonly Fault[] {
     if (this.#activeFaults.length === 0) return [];
     const faultRequest = getRequest();
-    const matches = this.#activeFaults.filter((active) => {
-      const { action } = active.fault;
+    const matchedFaults = this.#activeFaults.filter((activeFault) => {
+      const { action } = activeFault.fault;
       return (
         !SCRIPT_ACTIONS.has(action) &&
         (action !== "cut-stream" || isStream) &&
-        this.#tryReserve(active, faultRequest)
+        this.#tryReserveUse(activeFault, faultRequest)
       );
     });
-    for (const active of matches) this.#endReservation(active, true, true);
-    return matches.map(({ fault }) => fault);
+    for (const activeFault of matchedFaults) this.#endReservation(activeFault, true, true);
+    return matchedFaults.map(({ fault }) => fault);
   }
 
   /** Returns a fault lookup for the request's scripts, or `undefined` if there are no script faults. */
@@ -171,56 +171,56 @@ export class Faults implements FaultControl {
       return undefined;
     return (script) => {
       const request = { path, commands: [[...script]] };
-      const find = (action: FaultAction) =>
+      const reserveFault = (action: FaultAction) =>
         this.#activeFaults.find(
-          (active) => active.fault.action === action && this.#tryReserve(active, request),
+          (activeFault) => activeFault.fault.action === action && this.#tryReserveUse(activeFault, request),
         );
-      const [stop, publish] = [find("stop-script"), find("refuse-publish")];
-      if (!stop && !publish) return undefined;
+      const [stopFault, publishFault] = [reserveFault("stop-script"), reserveFault("refuse-publish")];
+      if (!stopFault && !publishFault) return undefined;
       return {
-        afterCalls: stop ? (stop.fault.afterCalls ?? 0) : Number.POSITIVE_INFINITY,
-        refusesPublish: publish !== undefined,
+        afterCalls: stopFault ? (stopFault.fault.afterCalls ?? 0) : Number.POSITIVE_INFINITY,
+        refusesPublish: publishFault !== undefined,
         ended: (outcome) => {
-          if (stop && outcome) this.lastScript = { calls: outcome.calls, stopped: outcome.stopped };
-          if (stop) this.#endReservation(stop, outcome !== undefined, outcome?.stopped);
-          if (publish) this.#endReservation(publish, outcome?.refused, outcome?.refused);
+          if (stopFault && outcome) this.lastScript = { calls: outcome.calls, stopped: outcome.stopped };
+          if (stopFault) this.#endReservation(stopFault, outcome !== undefined, outcome?.stopped);
+          if (publishFault) this.#endReservation(publishFault, outcome?.refused, outcome?.refused);
         },
       };
     };
   }
 
   get streams(): number {
-    return this.#streams.size;
+    return this.#openStreams.size;
   }
 
   /** Registers a stream for "cut-stream". Returns a function that removes it. */
   register(stream: OpenStream): () => void {
-    this.#streams.add(stream);
-    return () => this.#streams.delete(stream);
+    this.#openStreams.add(stream);
+    return () => this.#openStreams.delete(stream);
   }
 
   /** Returns whether the fault matches. If so, reserves one use until `#endReservation`. */
-  #tryReserve(active: ActiveFault, request: FaultRequest): boolean {
-    if (active.left <= 0 || !(active.fault.when?.(request) ?? true)) return false;
-    active.left--;
-    active.running++;
+  #tryReserveUse(activeFault: ActiveFault, request: FaultRequest): boolean {
+    if (activeFault.left <= 0 || !(activeFault.fault.when?.(request) ?? true)) return false;
+    activeFault.left--;
+    activeFault.running++;
     return true;
   }
 
   /**
-   * Ends a reservation made by `#tryReserve`.
+   * Ends a reservation made by `#tryReserveUse`.
    *
-   * @param used - Whether the reservation counts toward the fault's `times`. If not, it's added back to the fault's
+   * @param wasUsed - Whether the reservation counts toward the fault's `times`. If not, it's added back to the fault's
    * remaining uses.
    */
-  #endReservation(active: ActiveFault, used = false, triggered = false): void {
-    active.running--;
-    if (!used) active.left++;
-    if (triggered) this.injected++;
+  #endReservation(activeFault: ActiveFault, wasUsed = false, wasTriggered = false): void {
+    activeFault.running--;
+    if (!wasUsed) activeFault.left++;
+    if (wasTriggered) this.injected++;
     this.#activeFaults = this.#activeFaults.filter(({ left, running }) => left + running > 0);
   }
 
   #assertEnabled(): void {
-    if (!this.allowed) throw new Error("fault injection is disabled: start the gateway with faults: true");
+    if (!this.isEnabled) throw new Error("fault injection is disabled: start the gateway with faults: true");
   }
 }

@@ -1,47 +1,47 @@
 import type { Fault } from "./faults.ts";
 
-/** Transport-specific operations for simulating faults. `A` is the response type. */
-export interface FaultTransport<A> {
+/** Transport-specific operations for simulating faults. `TResponse` is the response type. */
+export interface FaultTransport<TResponse> {
   flushScripts(): Promise<unknown>;
   pause(ms: number): Promise<void>;
   /** Drops the connection without responding. */
-  cut(): A;
+  cut(): TResponse;
   /** Sends nothing, and keeps the connection open. */
-  hang(): Promise<A>;
-  fail(statusFault: number, error: string, headers: Readonly<Record<string, string>>): A;
+  hang(): Promise<TResponse>;
+  fail(status: number, error: string, headers: Readonly<Record<string, string>>): TResponse;
 }
 
 type FaultEffect = Omit<Fault, "action" | "times" | "when"> & { action: string };
 
 /** Applies faults to a request. `execute` runs its commands, and `respond` builds the response. */
-export const runWithFaults = async <T, A>(
+export const runWithFaults = async <T, TResponse>(
   faults: readonly FaultEffect[],
-  transport: FaultTransport<A>,
+  transport: FaultTransport<TResponse>,
   execute: () => Promise<T>,
-  respond: (outcome: T) => A | Promise<A>,
-): Promise<A> => {
+  respond: (outcome: T) => TResponse | Promise<TResponse>,
+): Promise<TResponse> => {
   if (faults.length === 0) return respond(await execute());
-  const find = (action: Fault["action"]): FaultEffect | undefined =>
+  const findFault = (action: Fault["action"]): FaultEffect | undefined =>
     faults.find((fault) => fault.action === action);
 
-  if (find("flush-scripts")) await transport.flushScripts();
-  await transport.pause(find("delay-request")?.delayMs ?? 0);
-  if (find("drop-request")) return transport.cut();
-  const hangFault = find("hang");
+  if (findFault("flush-scripts")) await transport.flushScripts();
+  await transport.pause(findFault("delay-request")?.delayMs ?? 0);
+  if (findFault("drop-request")) return transport.cut();
+  const hangFault = findFault("hang");
   if (hangFault && !hangFault.afterExecuting) return transport.hang();
-  const statusFault = find("status");
-  const fail = () =>
+  const statusFault = findFault("status");
+  const failWithStatus = () =>
     transport.fail(
       statusFault?.status ?? 503,
       statusFault?.error ?? "ERR injected fault",
       statusFault?.headers ?? {},
     );
-  if (statusFault && !statusFault.afterExecuting) return fail();
+  if (statusFault && !statusFault.afterExecuting) return failWithStatus();
   const outcome = await execute();
-  if (find("duplicate")) await execute();
+  if (findFault("duplicate")) await execute();
   if (hangFault) return transport.hang();
-  if (statusFault) return fail();
-  if (find("drop-reply")) return transport.cut();
-  await transport.pause(find("delay-reply")?.delayMs ?? 0);
+  if (statusFault) return failWithStatus();
+  if (findFault("drop-reply")) return transport.cut();
+  await transport.pause(findFault("delay-reply")?.delayMs ?? 0);
   return respond(outcome);
 };

@@ -1,4 +1,4 @@
-import type { Argument } from "../engine/connection.ts";
+import type { CommandArgument } from "../engine/connection.ts";
 import type { Engine } from "../engine/engine.ts";
 import type { Reply } from "../reply.ts";
 
@@ -16,7 +16,7 @@ export interface MeterReading {
   bytesOut: number;
 }
 
-const SCRIPT_COMMAND = /^(eval|fcall)/i;
+const SCRIPT_COMMAND_PATTERN = /^(eval|fcall)/i;
 /** Errors raised before a command runs. The engine doesn't count these calls. */
 const PRE_EXECUTION_ERROR = /^(ERR unknown (sub)?command|ERR wrong number of arguments|NOAUTH|NOPERM)/;
 
@@ -55,8 +55,8 @@ export class Meter {
   }
 
   /** Runs an internal command without metering it or its script's calls. */
-  async runUnmetered(args: readonly Argument[]): Promise<Reply> {
-    if (!SCRIPT_COMMAND.test(String(args[0]))) {
+  async runUnmetered(args: readonly CommandArgument[]): Promise<Reply> {
+    if (!SCRIPT_COMMAND_PATTERN.test(String(args[0]))) {
       const reply = await this.#engine.sendInternal(await this.#engine.shared(), args);
       if (reply instanceof Error && PRE_EXECUTION_ERROR.test(reply.message)) this.#engine.internalCalls--;
       return reply;
@@ -70,10 +70,10 @@ export class Meter {
       const allReplies = await Promise.all([multiReply, ...queuedReplies, execReply]);
       const replies = allReplies.at(-1);
       if (!Array.isArray(replies)) return allReplies.find((item) => item instanceof Error) ?? null;
-      const [before, reply, after] = replies as [Reply, Reply, Reply];
+      const [statsBefore, reply, statsAfter] = replies as [Reply, Reply, Reply];
       // The difference includes the first INFO call. Add 1 for the second.
       this.#engine.internalCalls +=
-        countCallsBetween(readStats(String(before)), readStats(String(after))) + 1;
+        countCallsBetween(readStats(String(statsBefore)), readStats(String(statsAfter))) + 1;
       return reply;
     });
   }
@@ -85,14 +85,14 @@ export class Meter {
     const internalCalls = this.#engine.internalCalls;
     const reply = await this.#engine.sendInternal(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);
-    const current = readStats(String(reply));
-    const previousInternalCalls = current.runId === this.#lastStats.runId ? this.#lastInternalCalls : 0;
+    const currentStats = readStats(String(reply));
+    const previousInternalCalls = currentStats.runId === this.#lastStats.runId ? this.#lastInternalCalls : 0;
     this.used.billedCommands += Math.max(
       0,
-      countCallsBetween(this.#lastStats, current) - (internalCalls - previousInternalCalls),
+      countCallsBetween(this.#lastStats, currentStats) - (internalCalls - previousInternalCalls),
     );
     this.#lastInternalCalls = internalCalls;
-    this.#lastStats = current;
+    this.#lastStats = currentStats;
   }
 }
 
@@ -113,7 +113,7 @@ const readStats = (info: string): CommandStats => ({
   luaReadsConfig: Number(/^valkey_version:(\d+)/m.exec(info)?.[1] ?? 0) >= 9,
   calls: new Map(
     [...info.matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)].map(
-      (line) => [String(line[1]), Number(line[2])] as const,
+      (match) => [String(match[1]), Number(match[2])] as const,
     ),
   ),
 });
@@ -124,15 +124,16 @@ const LUA_RESET_COMMANDS = ["script|flush", "function|flush"];
  * Counts the calls between two readings. If a restart or CONFIG RESETSTAT reset the counters in between, counts the
  * calls since the reset.
  */
-const countCallsBetween = (before: CommandStats, current: CommandStats): number => {
+const countCallsBetween = (previousStats: CommandStats, currentStats: CommandStats): number => {
   const callsTo = (name: string): number => {
-    const calls = current.calls.get(name) ?? 0;
-    const earlier = before.runId === current.runId ? (before.calls.get(name) ?? 0) : 0;
-    return calls >= earlier ? calls - earlier : calls;
+    const calls = currentStats.calls.get(name) ?? 0;
+    const earlierCalls =
+      previousStats.runId === currentStats.runId ? (previousStats.calls.get(name) ?? 0) : 0;
+    return calls >= earlierCalls ? calls - earlierCalls : calls;
   };
-  let sum = 0;
-  for (const name of current.calls.keys()) sum += callsTo(name);
-  if (!current.luaReadsConfig) return sum;
+  let totalCalls = 0;
+  for (const name of currentStats.calls.keys()) totalCalls += callsTo(name);
+  if (!currentStats.luaReadsConfig) return totalCalls;
   const luaResets = LUA_RESET_COMMANDS.reduce((total, name) => total + callsTo(name), 0);
-  return sum - Math.min(luaResets, callsTo("config|get"));
+  return totalCalls - Math.min(luaResets, callsTo("config|get"));
 };

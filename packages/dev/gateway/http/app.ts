@@ -11,8 +11,8 @@ import {
   CORS_HEADERS,
   destroySocket,
   type GatewayDeps,
+  handlePreflight,
   httpFaultTransport,
-  preflight,
   type RequestContext,
 } from "./context.ts";
 import { readBody, readCommands, readTarget } from "./parse-request.ts";
@@ -26,13 +26,18 @@ const errorResponse = (error: unknown): GatewayResponse => {
   return { status, body: errorBody(text), headers: JSON_HEADERS };
 };
 
-const send = (
+const sendResponse = (
   { outgoing }: RequestContext,
   { status, body, headers }: GatewayResponse,
   extraHeaders: GatewayResponse["headers"],
 ): void => {
-  const length = String(Buffer.byteLength(body));
-  outgoing.writeHead(status, { ...CORS_HEADERS, ...extraHeaders, ...headers, "content-length": length });
+  const contentLength = String(Buffer.byteLength(body));
+  outgoing.writeHead(status, {
+    ...CORS_HEADERS,
+    ...extraHeaders,
+    ...headers,
+    "content-length": contentLength,
+  });
   outgoing.end(body);
 };
 
@@ -41,35 +46,35 @@ const send = (
  * equivalents took a third of each request's time. All responses are JSON, except streams and RESP2.
  */
 export const createApp = (deps: GatewayDeps): RequestListener => {
-  const { closing, faults, meter } = deps;
+  const { closeSignal, faults, meter } = deps;
   const routeRequest = async (context: RequestContext): Promise<GatewayResponse | undefined> => {
-    const authorized = await authorize(deps, context);
-    const command = streamCommand(authorized);
-    return command ? serveStream(deps, authorized, command) : serveCommands(deps, authorized);
+    const authorizedContext = await authorize(deps, context);
+    const command = streamCommand(authorizedContext);
+    return command ? serveStream(deps, authorizedContext, command) : serveCommands(deps, authorizedContext);
   };
   const serveClient = async (context: RequestContext): Promise<void> => {
     const response = await routeRequest(context).catch((error: unknown) => {
       // Rethrow to drop the connection if the response has started or the gateway is closing. An error response would
       // make the shutdown look like an engine failure.
-      if (closing.aborted || context.outgoing.headersSent) throw error;
+      if (closeSignal.aborted || context.outgoing.headersSent) throw error;
       return errorResponse(error);
     });
     if (!response) return;
     // Yield to the event loop so that subscribers get a published message before the publisher gets this response. The
     // engine sends the message to subscribers just after it replies to PUBLISH, so it may not have arrived yet.
-    for (let turns = 2; turns > 0 && faults.streams > 0; turns--) await nextTurn();
+    for (let ticksLeft = 2; ticksLeft > 0 && faults.streams > 0; ticksLeft--) await nextTurn();
     meter.used.bytesOut += Buffer.byteLength(response.body);
-    if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
+    if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closeSignal });
     // There are no replicas to lag behind, so any sync token works.
-    send(context, response, { "upstash-sync-token": randomUUID() });
+    sendResponse(context, response, { "upstash-sync-token": randomUUID() });
   };
   const serveAdmin = async (context: RequestContext): Promise<void> => {
-    send(context, await handleAdmin(deps, context).catch(errorResponse), {});
+    sendResponse(context, await handleAdmin(deps, context).catch(errorResponse), {});
   };
 
   return (incoming, outgoing) => {
     const context = { incoming, outgoing, target: readTarget(incoming.url ?? "/") };
-    if (incoming.method === "OPTIONS") preflight(context);
+    if (incoming.method === "OPTIONS") handlePreflight(context);
     else
       (context.target.segments[0] === "admin" ? serveAdmin : serveClient)(context).catch(() =>
         destroySocket(context),
@@ -106,7 +111,7 @@ const handleAdmin = async (
     throw new RequestProblem("ERR /admin is disabled: start the gateway with an admin token", 404);
   if (!checkAdminToken(context.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
   const path = context.target.segments.slice(1).join("/");
-  if (path === "faults" && !faults.allowed)
+  if (path === "faults" && !faults.isEnabled)
     throw new RequestProblem(
       "ERR fault injection is disabled: start the gateway with --faults or faults: true",
       404,
@@ -132,16 +137,16 @@ const handleAdmin = async (
 
 const readReplyFormat = ({ incoming: { headers } }: AuthorizedContext): ReplyFormat => {
   const format = String(headers["upstash-response-format"] ?? "json").toLowerCase();
-  const base64 = String(headers["upstash-encoding"]).toLowerCase() === "base64";
+  const isBase64 = String(headers["upstash-encoding"]).toLowerCase() === "base64";
   if (format !== "json" && format !== "resp2") {
     throw new RequestProblem("ERR Upstash-Response-Format must be json or resp2");
   }
-  if (format === "resp2" && base64) {
+  if (format === "resp2" && isBase64) {
     throw new RequestProblem(
       "ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2",
     );
   }
-  return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
+  return { resp2: format === "resp2", encoding: isBase64 ? "base64" : "utf8" };
 };
 
 const serveCommands = async (

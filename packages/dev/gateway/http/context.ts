@@ -4,7 +4,7 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:
 import { setTimeout as delay } from "node:timers/promises";
 import type { Engine } from "../engine/engine.ts";
 import type { Executor } from "../execution/executor.ts";
-import type { Faults } from "../execution/faults.ts";
+import type { FaultRegistry } from "../execution/faults.ts";
 import type { FaultTransport } from "../execution/inject-fault.ts";
 import type { Meter } from "../execution/meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
@@ -15,13 +15,13 @@ import { RequestProblem } from "./request-problem.ts";
 export interface GatewayDeps {
   engine: Engine;
   executor: Executor;
-  faults: Faults;
+  faults: FaultRegistry;
   meter: Meter;
   checkToken: CheckToken;
   checkAdminToken: CheckToken | undefined;
   maxRequestBytes: number;
   /** Aborts when the gateway closes. */
-  closing: AbortSignal;
+  closeSignal: AbortSignal;
 }
 
 export interface RequestContext {
@@ -41,7 +41,7 @@ export const CORS_HEADERS: Readonly<Record<string, string>> = {
 };
 
 /** Allows all requested headers, since clients add their own (telemetry, sync token). */
-export const preflight = (context: RequestContext): void => {
+export const handlePreflight = (context: RequestContext): void => {
   const requestedHeaders = context.incoming.headers["access-control-request-headers"];
   const headers: OutgoingHttpHeaders = {
     ...CORS_HEADERS,
@@ -55,16 +55,17 @@ export const preflight = (context: RequestContext): void => {
   context.outgoing.writeHead(204, headers).end();
 };
 
-const METHODS = new Set(["GET", "HEAD", "POST", "PUT"]);
+const ALLOWED_METHODS = new Set(["GET", "HEAD", "POST", "PUT"]);
 
 /** Applies the network delay, then validates the method and token before anything else. */
 export const authorize = async (
-  { faults, meter, checkToken, closing }: GatewayDeps,
+  { faults, meter, checkToken, closeSignal }: GatewayDeps,
   context: RequestContext,
 ): Promise<AuthorizedContext> => {
   meter.used.requests++;
-  if (faults.requestMs > 0) await delay(faults.requestMs, undefined, { signal: closing });
-  if (!METHODS.has(context.incoming.method ?? "")) throw new RequestProblem("ERR method not allowed", 405);
+  if (faults.requestMs > 0) await delay(faults.requestMs, undefined, { signal: closeSignal });
+  if (!ALLOWED_METHODS.has(context.incoming.method ?? ""))
+    throw new RequestProblem("ERR method not allowed", 405);
   const access = checkToken(context.incoming.headers.authorization, context.target.token);
   if (access === undefined) throw new RequestProblem("Unauthorized", 401);
   return { ...context, access };
@@ -72,7 +73,7 @@ export const authorize = async (
 
 const digest = (token: string): Buffer => createHash("sha256").update(token).digest();
 
-const BEARER = /^Bearer +(.+)$/i;
+const BEARER_PATTERN = /^Bearer +(.+)$/i;
 
 /**
  * Returns a token's access level, or `undefined` if the token is invalid or missing. The query token is used only if
@@ -84,7 +85,7 @@ export type CheckToken = (authorization: string | undefined, queryToken?: string
 export const createTokenChecker = (tokens: readonly Pick<GatewayToken, "token" | "access">[]): CheckToken => {
   const knownTokens = tokens.map(({ token, access }) => ({ digest: digest(token), access }));
   return (authorization, queryToken) => {
-    const token = authorization === undefined ? queryToken : BEARER.exec(authorization)?.[1];
+    const token = authorization === undefined ? queryToken : BEARER_PATTERN.exec(authorization)?.[1];
     if (token === undefined) return undefined;
     const sentDigest = digest(token);
     return knownTokens.filter((candidate) => timingSafeEqual(candidate.digest, sentDigest))[0]?.access;
@@ -102,23 +103,24 @@ export const destroySocket = ({ incoming }: RequestContext): undefined => {
  */
 export const httpFaultTransport = (
   context: RequestContext,
-  { closing, engine }: GatewayDeps,
+  { closeSignal, engine }: GatewayDeps,
 ): FaultTransport<GatewayResponse | undefined> => ({
   flushScripts: async () => engine.sendInternal(await engine.shared(), ["SCRIPT", "FLUSH"]),
   async pause(ms) {
-    if (ms > 0) await delay(ms, undefined, { signal: closing });
+    if (ms > 0) await delay(ms, undefined, { signal: closeSignal });
   },
   cut: () => destroySocket(context),
   async hang() {
-    if (!context.outgoing.closed) await once(context.outgoing, "close", { signal: closing }).catch(() => {});
+    if (!context.outgoing.closed)
+      await once(context.outgoing, "close", { signal: closeSignal }).catch(() => {});
     return destroySocket(context);
   },
   fail(status, error, headers) {
-    const lowerCased = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]);
+    const lowercaseHeaders = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]);
     return {
       status,
       body: errorBody(error),
-      headers: { ...JSON_HEADERS, ...Object.fromEntries(lowerCased) },
+      headers: { ...JSON_HEADERS, ...Object.fromEntries(lowercaseHeaders) },
     };
   },
 });

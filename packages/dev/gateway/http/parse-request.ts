@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { isLosslessNumber, parse } from "lossless-json";
 import { type Command, createCommand } from "../engine/commands.ts";
-import type { Argument } from "../engine/connection.ts";
+import type { CommandArgument } from "../engine/connection.ts";
 import type { RequestKind } from "../reply.ts";
 import { RequestProblem } from "./request-problem.ts";
 
@@ -43,12 +43,12 @@ const readCommand = (value: unknown): Command => {
   return createCommand(value.map(toArgument));
 };
 
-const commandsFromBody = (body: Argument): Command[] => {
-  const rows = readJson(body.toString());
-  if (!Array.isArray(rows)) {
+const commandsFromBody = (body: CommandArgument): Command[] => {
+  const parsedBody = readJson(body.toString());
+  if (!Array.isArray(parsedBody)) {
     throw new RequestProblem("ERR failed to parse request body: expected an array of commands");
   }
-  return rows.map(readCommand);
+  return parsedBody.map(readCommand);
 };
 
 /** Maximum bytes of an oversized body to read before dropping the connection. */
@@ -63,18 +63,18 @@ const MAX_DISCARDED_BYTES = 64 * 1_048_576;
 export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     let chunks: Buffer[] = [];
-    let size = 0;
+    let bodyBytes = 0;
     incoming.on("data", (chunk: Buffer) => {
-      size += chunk.length;
-      if (size <= maxBytes) chunks.push(chunk);
+      bodyBytes += chunk.length;
+      if (bodyBytes <= maxBytes) chunks.push(chunk);
       else chunks = [];
-      if (size > MAX_DISCARDED_BYTES) incoming.destroy();
+      if (bodyBytes > MAX_DISCARDED_BYTES) incoming.destroy();
     });
     incoming.once("end", () => {
-      if (size <= maxBytes) resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks));
+      if (bodyBytes <= maxBytes) resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks));
       else {
-        const sizes = `Limit: ${maxBytes} bytes, Actual: ${size} bytes`;
-        reject(new RequestProblem(`ERR max request size exceeded. ${sizes}`));
+        const sizeDetails = `Limit: ${maxBytes} bytes, Actual: ${bodyBytes} bytes`;
+        reject(new RequestProblem(`ERR max request size exceeded. ${sizeDetails}`));
       }
     });
     // Stop waiting if the client disconnects mid-body. The error is never sent, because the client is gone.
@@ -100,14 +100,14 @@ export interface RequestTarget {
 
 const TOKEN_PARAM = "_token";
 
-const readPair = (queryPart: string): QueryPair => {
+const readQueryPair = (queryPart: string): QueryPair => {
   const [[name, value] = ["", ""]] = new URLSearchParams(queryPart);
   return queryPart.includes("=") ? [name, value] : [name];
 };
 
-export const readTarget = (raw: string): RequestTarget => {
-  const [path = "", ...rest] = raw.split("?");
-  const query = rest.join("?").split("&").filter(Boolean).map(readPair);
+export const readTarget = (rawUrl: string): RequestTarget => {
+  const [path = "", ...queryParts] = rawUrl.split("?");
+  const query = queryParts.join("?").split("&").filter(Boolean).map(readQueryPair);
   return {
     segments: path === "/" || path === "" ? [] : path.slice(1).split("/"),
     query: query.filter(([name]) => name !== TOKEN_PARAM),
@@ -116,7 +116,7 @@ export const readTarget = (raw: string): RequestTarget => {
 };
 
 /** Returns a string for valid UTF-8, or else raw bytes. @throws RequestProblem for invalid percent-encoding. */
-export const decodeSegment = (segment: string): Argument => {
+export const decodeSegment = (segment: string): CommandArgument => {
   try {
     return decodeURIComponent(segment);
   } catch {
@@ -129,8 +129,8 @@ export const decodeSegment = (segment: string): Argument => {
 };
 
 /** Parses a command like `/SET/key?EX=10`: path segments, then the raw body, then query parameters. */
-const commandFromTarget = (target: RequestTarget, body: Argument = ""): Command => {
-  const args: Argument[] = target.segments.map(decodeSegment);
+const commandFromTarget = (target: RequestTarget, body: CommandArgument = ""): Command => {
+  const args: CommandArgument[] = target.segments.map(decodeSegment);
   if (body.length > 0) args.push(body);
   for (const pair of target.query) args.push(...(pair as readonly string[]));
   return createCommand(args);
@@ -139,13 +139,15 @@ const commandFromTarget = (target: RequestTarget, body: Argument = ""): Command 
 /** Returns a request's commands. GET bodies are ignored. @throws RequestProblem if there are no commands. */
 export const readCommands = (
   target: RequestTarget,
-  body: Argument | undefined,
+  body: CommandArgument | undefined,
 ): { kind: RequestKind; commands: Command[] } => {
-  const [first, ...others] = target.segments;
+  const [firstSegment, ...otherSegments] = target.segments;
   if (body === undefined) return { kind: "single", commands: [commandFromTarget(target)] };
-  if (first === undefined) return { kind: "single", commands: [readCommand(readJson(body.toString()))] };
-  if (others.length === 0 && first === "pipeline") return { kind: first, commands: commandsFromBody(body) };
-  if (others.length === 0 && first === "multi-exec")
+  if (firstSegment === undefined)
+    return { kind: "single", commands: [readCommand(readJson(body.toString()))] };
+  if (otherSegments.length === 0 && firstSegment === "pipeline")
+    return { kind: firstSegment, commands: commandsFromBody(body) };
+  if (otherSegments.length === 0 && firstSegment === "multi-exec")
     return { kind: "transaction", commands: commandsFromBody(body) };
   return { kind: "single", commands: [commandFromTarget(target, body)] };
 };

@@ -28,10 +28,11 @@ const parseChannel = (segments: readonly string[]): string => {
 };
 
 export const streamCommand = ({ incoming, target }: AuthorizedContext): string[] | undefined => {
-  const [kind, ...rest] = target.segments;
+  const [streamKind, ...laterSegments] = target.segments;
   if (incoming.method === "HEAD") return undefined;
-  if (kind === "subscribe" || kind === "psubscribe") return [kind.toUpperCase(), parseChannel(rest)];
-  return kind === "monitor" && rest.length === 0 ? ["MONITOR"] : undefined;
+  if (streamKind === "subscribe" || streamKind === "psubscribe")
+    return [streamKind.toUpperCase(), parseChannel(laterSegments)];
+  return streamKind === "monitor" && laterSegments.length === 0 ? ["MONITOR"] : undefined;
 };
 
 export const serveStream = async (
@@ -39,7 +40,7 @@ export const serveStream = async (
   context: AuthorizedContext,
   command: readonly string[],
 ): Promise<GatewayResponse | undefined> => {
-  const { closing, faults, meter } = deps;
+  const { closeSignal, faults, meter } = deps;
   const { access, incoming, outgoing, target } = context;
   meter.used.commands++;
   if (!acceptsEvents(incoming.headers.accept))
@@ -56,15 +57,15 @@ export const serveStream = async (
     matchedFaults,
     httpFaultTransport(context, deps),
     async () => {
-      const events = await openEventStream(deps, command, request, dropConnection);
-      outgoing.once("close", () => events.destroy());
-      if (outgoing.closed) events.destroy();
-      return events;
+      const eventStream = await openEventStream(deps, command, request, dropConnection);
+      outgoing.once("close", () => eventStream.destroy());
+      if (outgoing.closed) eventStream.destroy();
+      return eventStream;
     },
-    async (events) => {
-      if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
+    async (eventStream) => {
+      if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closeSignal });
       outgoing.writeHead(200, EVENT_STREAM_HEADERS);
-      events.pipe(outgoing);
+      eventStream.pipe(outgoing);
       // Open the stream before cutting it, so the client receives the headers.
       if (cutFault) setTimeout(dropConnection, cutFault.delayMs ?? 0).unref();
       return undefined;
@@ -78,10 +79,10 @@ export const serveStream = async (
  * space. Standards-compliant clients get the whole payload.
  */
 const formatEvent = (data: string): string => {
-  const [first, ...others] = data.split("\n");
+  const [firstLine, ...otherLines] = data.split("\n");
   // SSE parsers strip one leading space, so add one to lines that start with a space.
-  const rest = others.map((line) => `data:${line.startsWith(" ") ? " " : ""}${line}\n`);
-  return `data: ${first}\n${rest.join("")}\n`;
+  const continuationLines = otherLines.map((line) => `data:${line.startsWith(" ") ? " " : ""}${line}\n`);
+  return `data: ${firstLine}\n${continuationLines.join("")}\n`;
 };
 
 /** Formats a reply, such as `message,<channel>,<message>` or a MONITOR line. */
@@ -111,34 +112,34 @@ const openEventStream = async (
   dropConnection: () => void,
 ): Promise<PassThrough> => {
   const connection = await engine.open();
-  const events = new PassThrough();
+  const eventStream = new PassThrough();
   const delayTimers = new Set<NodeJS.Timeout>();
-  const write = (reply: Reply): void => {
-    const line = formatEvent(formatReply(reply));
-    events.write(line);
-    meter.used.bytesOut += Buffer.byteLength(line);
-    if (events.writableLength >= MAX_BACKLOG_BYTES) dropConnection();
+  const writeEvent = (reply: Reply): void => {
+    const eventText = formatEvent(formatReply(reply));
+    eventStream.write(eventText);
+    meter.used.bytesOut += Buffer.byteLength(eventText);
+    if (eventStream.writableLength >= MAX_BACKLOG_BYTES) dropConnection();
   };
-  const send = (reply: Reply): void => {
+  const writeWithLatency = (reply: Reply): void => {
     if (faults.replyMs === 0 && delayTimers.size === 0) {
-      write(reply);
+      writeEvent(reply);
       return;
     }
     const timer = setTimeout(() => {
       delayTimers.delete(timer);
-      write(reply);
+      writeEvent(reply);
     }, faults.replyMs);
     delayTimers.add(timer);
   };
   connection.onClose(() => {
     delayTimers.forEach(clearTimeout);
-    events.end();
+    eventStream.end();
   });
-  events.once("close", () => connection.close());
+  eventStream.once("close", () => connection.close());
   try {
-    await connection.streamReplies(command, send);
+    await connection.streamReplies(command, writeWithLatency);
     connection.onClose(faults.register({ request, cut: dropConnection }));
-    return events;
+    return eventStream;
   } catch (error) {
     connection.close();
     // The Redis user may lack permission for the channel.

@@ -1,5 +1,5 @@
 import type { Command } from "../engine/commands.ts";
-import type { Argument, CommandRunner } from "../engine/connection.ts";
+import type { CommandArgument, CommandRunner } from "../engine/connection.ts";
 import type { CommandEngine } from "../engine/engine.ts";
 import { readOutcome, type ScriptFaultOptions, type ScriptOutcome, wrapWithFaults } from "./fault-wrapper.ts";
 import { type PreparedCommand, setInLruCache, sha1 } from "./key-locking.ts";
@@ -23,38 +23,38 @@ export class ScriptFaultInjector {
   readonly #engine: CommandEngine;
   readonly #isValkey: boolean;
   /** Sources by digest, for clients that send only the digest. */
-  readonly #sources = new Map<string, Argument>();
+  readonly #sourcesByDigest = new Map<string, CommandArgument>();
 
-  constructor(engine: CommandEngine, valkey: boolean) {
+  constructor(engine: CommandEngine, isValkey: boolean) {
     this.#engine = engine;
-    this.#isValkey = valkey;
+    this.#isValkey = isValkey;
   }
 
   cacheSource({ source }: PreparedCommand): void {
-    if (source !== undefined) setInLruCache(this.#sources, sha1(source), source, MAX_CACHED_SOURCES);
+    if (source !== undefined) setInLruCache(this.#sourcesByDigest, sha1(source), source, MAX_CACHED_SOURCES);
   }
 
   /** Injects faults into a command's script. Commands that the engine would reject are left unchanged. */
   async prepare(
     connection: CommandRunner,
     { name, args: originalArgs }: Command,
-    prepared: PreparedCommand,
-    find: FindScriptFault,
+    preparedCommand: PreparedCommand,
+    findFault: FindScriptFault,
   ): Promise<PreparedCommand> {
-    const fault = name.startsWith("eval") ? find(originalArgs.map(String)) : undefined;
-    if (!fault) return prepared;
+    const fault = name.startsWith("eval") ? findFault(originalArgs.map(String)) : undefined;
+    if (!fault) return preparedCommand;
     const evalCommand = name.endsWith("_ro") ? "EVAL_RO" : "EVAL";
-    const source = await this.#resolveSource(connection, prepared);
+    const source = await this.#resolveSource(connection, preparedCommand);
     if (source === undefined) {
       fault.ended(undefined);
-      return prepared;
+      return preparedCommand;
     }
     return {
-      args: [evalCommand, wrapWithFaults(source, fault, this.#isValkey), ...prepared.args.slice(2)],
+      args: [evalCommand, wrapWithFaults(source, fault, this.#isValkey), ...preparedCommand.args.slice(2)],
       reply: (reply) => {
-        const parsed = readOutcome(reply);
-        fault.ended(parsed?.outcome);
-        return parsed ? parsed.reply : reply;
+        const unwrappedReply = readOutcome(reply);
+        fault.ended(unwrappedReply?.outcome);
+        return unwrappedReply ? unwrappedReply.reply : reply;
       },
     };
   }
@@ -68,13 +68,13 @@ export class ScriptFaultInjector {
   async #resolveSource(
     connection: CommandRunner,
     { args, source }: PreparedCommand,
-  ): Promise<Argument | undefined> {
+  ): Promise<CommandArgument | undefined> {
     if (source !== undefined) {
       const loadReply = await this.#engine.sendInternal(connection, ["SCRIPT", "LOAD", source]);
       return loadReply instanceof Error ? undefined : source;
     }
     const digest = String(args[1]).toLowerCase();
-    const [exists] = [await this.#engine.sendInternal(connection, ["SCRIPT", "EXISTS", digest])].flat();
-    return exists === 1n ? this.#sources.get(digest) : undefined;
+    const [existsFlag] = [await this.#engine.sendInternal(connection, ["SCRIPT", "EXISTS", digest])].flat();
+    return existsFlag === 1n ? this.#sourcesByDigest.get(digest) : undefined;
   }
 }

@@ -1,5 +1,5 @@
-import type { Argument } from "../engine/connection.ts";
-import { oneLine, rewriteSource, SEALED_TABLE_LUA } from "./script-prologue.ts";
+import type { CommandArgument } from "../engine/connection.ts";
+import { rewriteSource, SEALED_TABLE_LUA, toOneLine } from "./script-prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {
@@ -34,18 +34,18 @@ const SHEBANG = /^#!.*\n/;
  * `redis.pcall` can catch the stop. The rewritten script wraps its reply to include the call count, so unwrap it with
  * {@link readOutcome}.
  *
- * @param isValkey - Whether the engine also exposes the API as `isValkey`, as Valkey does.
+ * @param isValkey - Whether the engine also exposes the API as `server`, as Valkey does.
  */
 export const wrapWithFaults = (
-  source: Argument,
+  source: CommandArgument,
   faultOptions: ScriptFaultOptions,
   isValkey: boolean,
-): Argument => {
-  const names = `redis, ${isValkey ? "server, " : ""}_G, pcall, xpcall`;
-  const prefix = oneLine(prologue(faultOptions, isValkey));
+): CommandArgument => {
+  const shadowedGlobals = `redis, ${isValkey ? "server, " : ""}_G, pcall, xpcall`;
+  const prefix = toOneLine(buildFaultPrologue(faultOptions, isValkey));
   return rewriteSource(source, (text) => {
     const shebang = SHEBANG.exec(text)?.[0] ?? "";
-    return `${shebang}${prefix}(function(${names}, ...) ${text.slice(shebang.length)}\nend)`;
+    return `${shebang}${prefix}(function(${shadowedGlobals}, ...) ${text.slice(shebang.length)}\nend)`;
   });
 };
 
@@ -64,7 +64,10 @@ export const readOutcome = <R>(
 
 // Run the script's body under `xpcall` rather than `pcall`, to keep a failed command's error table intact. Redis's
 // `pcall` would convert the table to a string, and the engine would then add "ERR" in front of that string.
-const prologue = ({ afterCalls, refusesPublish }: ScriptFaultOptions, isValkey: boolean): string => `
+const buildFaultPrologue = (
+  { afterCalls, refusesPublish }: ScriptFaultOptions,
+  isValkey: boolean,
+): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall
   local calls, stopped, refused = 0, false, false

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Command, type CommandTable, lowercaseArg } from "../engine/commands.ts";
-import type { Argument } from "../engine/connection.ts";
+import type { CommandArgument } from "../engine/connection.ts";
 import type { Reply } from "../reply.ts";
 import { createPrologueBuilder, type PrologueBuilder, rewriteSource } from "./script-prologue.ts";
 
@@ -8,12 +8,12 @@ import { createPrologueBuilder, type PrologueBuilder, rewriteSource } from "./sc
 const MAX_CACHED_DIGESTS = 10_000;
 const SHEBANG = /^#!lua(?:[ \t]+([^\r\n]*))?\r?\n/;
 
-export const sha1 = (text: Argument): string => createHash("sha1").update(text).digest("hex");
+export const sha1 = (text: CommandArgument): string => createHash("sha1").update(text).digest("hex");
 
 /** A command for the engine, and how to convert its reply. */
 export interface PreparedCommand {
-  args: readonly Argument[];
-  source?: Argument | undefined;
+  args: readonly CommandArgument[];
+  source?: CommandArgument | undefined;
   reply?: (reply: Reply) => Reply;
 }
 
@@ -29,13 +29,13 @@ export interface KeyLockingOptions {
  * the original source's digest.
  */
 export class KeyLocking {
-  readonly #prologue: PrologueBuilder;
-  readonly #strict: boolean;
-  readonly #digests = new Map<string, string>();
+  readonly #buildPrologue: PrologueBuilder;
+  readonly #isStrict: boolean;
+  readonly #rewrittenDigests = new Map<string, string>();
 
-  constructor(table: CommandTable, valkey: boolean, options: KeyLockingOptions) {
-    this.#prologue = createPrologueBuilder(table, valkey, options.declaredKeysOnly ?? true);
-    this.#strict = options.strictKeyLocking;
+  constructor(table: CommandTable, isValkey: boolean, options: KeyLockingOptions) {
+    this.#buildPrologue = createPrologueBuilder(table, isValkey, options.declaredKeysOnly ?? true);
+    this.#isStrict = options.strictKeyLocking;
   }
 
   prepare({ name, args }: Command): PreparedCommand {
@@ -44,10 +44,10 @@ export class KeyLocking {
       case "eval_ro":
         return this.#withSource(args, 1);
       case "script load": {
-        const prepared = this.#withSource(args, 2);
-        if (prepared.args === args) return prepared;
-        const digest = Buffer.from(sha1(args[2] as Argument));
-        return { ...prepared, reply: (reply) => (reply instanceof Error ? reply : digest) };
+        const preparedCommand = this.#withSource(args, 2);
+        if (preparedCommand.args === args) return preparedCommand;
+        const digest = Buffer.from(sha1(args[2] as CommandArgument));
+        return { ...preparedCommand, reply: (reply) => (reply instanceof Error ? reply : digest) };
       }
       case "evalsha":
       case "evalsha_ro":
@@ -59,35 +59,41 @@ export class KeyLocking {
     }
   }
 
-  #withSource(args: readonly Argument[], sourceIndex: number): PreparedCommand {
-    const original = args[sourceIndex];
-    const source = original && this.#addKeyChecks(original);
-    if (!original || !source || source === original) return { args, source };
-    setInLruCache(this.#digests, sha1(original), sha1(source), MAX_CACHED_DIGESTS);
+  #withSource(args: readonly CommandArgument[], sourceIndex: number): PreparedCommand {
+    const originalSource = args[sourceIndex];
+    const source = originalSource && this.#addKeyChecks(originalSource);
+    if (!originalSource || !source || source === originalSource) return { args, source };
+    setInLruCache(this.#rewrittenDigests, sha1(originalSource), sha1(source), MAX_CACHED_DIGESTS);
     return { args: args.with(sourceIndex, source), source };
   }
 
-  #withDigests(args: readonly Argument[], from: number, to: number): readonly Argument[] {
-    if (this.#digests.size === 0) return args;
+  #withDigests(
+    args: readonly CommandArgument[],
+    startIndex: number,
+    endIndex: number,
+  ): readonly CommandArgument[] {
+    if (this.#rewrittenDigests.size === 0) return args;
     return args.map((argument, i) =>
-      i >= from && i < to ? (this.#digests.get(argument.toString().toLowerCase()) ?? argument) : argument,
+      i >= startIndex && i < endIndex
+        ? (this.#rewrittenDigests.get(argument.toString().toLowerCase()) ?? argument)
+        : argument,
     );
   }
 
   /** Replaces the flag with key checks, or returns the original source if no change is needed. */
-  #addKeyChecks(source: Argument): Argument {
+  #addKeyChecks(source: CommandArgument): CommandArgument {
     // Fast path: most scripts have no shebang, so check the first byte.
     const hasShebang = source[0] === "#" || source[0] === 0x23;
-    if (!hasShebang && !this.#strict) return source;
+    if (!hasShebang && !this.#isStrict) return source;
     return rewriteSource(source, (text) =>
       hasShebang ? this.#rewriteShebang(text) : this.#withPrologue(text),
     );
   }
 
   #rewriteShebang(text: string): string {
-    const [line, optionText = ""] = SHEBANG.exec(text) ?? [];
-    if (line === undefined) return text;
-    const body = text.slice(line.length);
+    const [shebangLine, optionText = ""] = SHEBANG.exec(text) ?? [];
+    if (shebangLine === undefined) return text;
+    const body = text.slice(shebangLine.length);
     const shebangOptions = optionText.split(/[ \t]+/).filter(Boolean);
     const flags = new Set(
       shebangOptions.flatMap((option) => /^flags=(.*)/.exec(option)?.[1]?.split(",") ?? []),
@@ -98,15 +104,15 @@ export class KeyLocking {
     const keptOptions = shebangOptions.filter((option) => !/^(flags|name)=/.test(option));
     if (flags.size > 0) keptOptions.push(`flags=${[...flags].join(",")}`);
     const shebang = ["#!lua", ...keptOptions].join(" ");
-    if (!allowsKeyLocking && !this.#strict) return `${shebang}\n${body}`;
+    if (!allowsKeyLocking && !this.#isStrict) return `${shebang}\n${body}`;
     // If `allow-key-locking` was the only option, replace the whole shebang line with the key checks.
     return allowsKeyLocking && keptOptions.length === 0
-      ? `${this.#prologue(body)}\n${body}`
+      ? `${this.#buildPrologue(body)}\n${body}`
       : `${shebang}\n${this.#withPrologue(body)}`;
   }
 
   #withPrologue(body: string): string {
-    return `${this.#prologue(body)} ${body}`;
+    return `${this.#buildPrologue(body)} ${body}`;
   }
 }
 

@@ -1,8 +1,8 @@
 import type { CommandTable } from "../engine/commands.ts";
-import type { Argument } from "../engine/connection.ts";
+import type { CommandArgument } from "../engine/connection.ts";
 
 /** Collapses comment-free Lua onto one line, so the script that follows keeps its line numbers. */
-export const oneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();
+export const toOneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();
 
 /** `sealed(own, under)` returns a read-only table that looks up fields in `own`, then `under`. */
 export const SEALED_TABLE_LUA = `
@@ -19,11 +19,14 @@ export const SEALED_TABLE_LUA = `
   end`;
 
 /** Rewrites a script's source, preserving non-UTF-8 bytes. Returns the original if nothing changed. */
-export const rewriteSource = (source: Argument, rewrite: (text: string) => string): Argument => {
+export const rewriteSource = (
+  source: CommandArgument,
+  rewrite: (text: string) => string,
+): CommandArgument => {
   const text = source.toString(typeof source === "string" ? undefined : "latin1");
-  const changed = rewrite(text);
-  if (changed === text) return source;
-  return typeof source === "string" ? changed : Buffer.from(changed, "latin1");
+  const rewrittenText = rewrite(text);
+  if (rewrittenText === text) return source;
+  return typeof source === "string" ? rewrittenText : Buffer.from(rewrittenText, "latin1");
 };
 
 /**
@@ -32,15 +35,15 @@ export const rewriteSource = (source: Argument, rewrite: (text: string) => strin
  */
 const WHOLE_DATABASE_COMMANDS = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
-const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
-  const specs = new Map(WHOLE_DATABASE_COMMANDS.map((name) => [name, "*"]));
+const listKeySpecs = (table: CommandTable): ReadonlyMap<string, string> => {
+  const keySpecs = new Map(WHOLE_DATABASE_COMMANDS.map((name) => [name, "*"]));
   for (const { name, keys, flags } of table.values()) {
     // Scripts cannot call these commands, so they need no entry.
     if (keys.length === 0 || flags.has("noscript")) continue;
-    const storeSpec = name === "sort" ? ";k,1,STORE,r,0,1,0" : "";
-    specs.set(name, keys.join(";") + storeSpec);
+    const sortStoreSpec = name === "sort" ? ";k,1,STORE,r,0,1,0" : "";
+    keySpecs.set(name, keys.join(";") + sortStoreSpec);
   }
-  return specs;
+  return keySpecs;
 };
 
 /** The most common case: one key, in the first argument. */
@@ -51,16 +54,21 @@ const FIRST_ARGUMENT_SPEC = "i,1,,r,0,1,0";
  * 1 for `FIRST_ARGUMENT_SPEC`, or false if the command has no keys. Without this table, the key check would search the list
  * of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
  */
-const buildSpecLookup = (source: string, table: CommandTable, specs: ReadonlyMap<string, string>): string => {
-  const fields: string[] = [];
+const buildSpecLookup = (
+  source: string,
+  table: CommandTable,
+  keySpecs: ReadonlyMap<string, string>,
+): string => {
+  const luaEntries: string[] = [];
   for (const name of new Set(source.toLowerCase().match(/[a-z][a-z0-9_.-]*/g))) {
-    const spec = specs.get(name);
+    const spec = keySpecs.get(name);
     // Subcommands are looked up in the full list.
-    if (table.get(name)?.container) continue;
-    if (spec !== undefined) fields.push(`['${name}']=${spec === FIRST_ARGUMENT_SPEC ? "1" : `'${spec}'`}`);
-    else if (table.has(name)) fields.push(`['${name}']=false`);
+    if (table.get(name)?.hasSubcommands) continue;
+    if (spec !== undefined)
+      luaEntries.push(`['${name}']=${spec === FIRST_ARGUMENT_SPEC ? "1" : `'${spec}'`}`);
+    else if (table.has(name)) luaEntries.push(`['${name}']=false`);
   }
-  return fields.join(",");
+  return luaEntries.join(",");
 };
 
 export type PrologueBuilder = (source: string) => string;
@@ -73,7 +81,7 @@ export type PrologueBuilder = (source: string) => string;
  * The prologue shares the script's first line, so line numbers don't change. It makes no Redis calls, so billing is
  * unaffected.
  *
- * @param isValkey - Whether the engine also exposes the API as `isValkey`, as Valkey does.
+ * @param isValkey - Whether the engine also exposes the API as `server`, as Valkey does.
  * @param declaredKeysOnly - Whether every key must be in KEYS. If false, a key is also allowed if it shares a hash tag
  * with a key in KEYS.
  */
@@ -82,13 +90,15 @@ export const createPrologueBuilder = (
   isValkey: boolean,
   declaredKeysOnly: boolean,
 ): PrologueBuilder => {
-  const specs = listSpecs(table);
-  const specList = `\\n${[...specs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
+  const keySpecs = listKeySpecs(table);
+  const specList = `\\n${[...keySpecs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
   return (source) =>
-    oneLine(prologue(specList, buildSpecLookup(source, table, specs), isValkey, declaredKeysOnly));
+    toOneLine(
+      buildKeyCheckPrologue(specList, buildSpecLookup(source, table, keySpecs), isValkey, declaredKeysOnly),
+    );
 };
 
-const prologue = (
+const buildKeyCheckPrologue = (
   specList: string,
   specLookup: string,
   isValkey: boolean,

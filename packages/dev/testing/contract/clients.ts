@@ -25,12 +25,12 @@ export interface ContractClients {
   /** Returns an unused lock name or key. */
   name(): string;
   /** Starts each wait only after the server has queued the previous one. */
-  enqueue<T>(name: string, ...waits: (() => Promise<T>)[]): Promise<Promise<T>[]>;
+  enqueue<T>(name: string, ...waitStarters: (() => Promise<T>)[]): Promise<Promise<T>[]>;
   untilWaiting(name: string, count: number): Promise<void>;
 }
 
 /** Generous, because the server may be far away. */
-const CONDITION_TIMEOUT = { timeout: 10_000, interval: 10 };
+const WAIT_FOR_OPTIONS = { timeout: 10_000, interval: 10 };
 
 export function contractClients({ makeStore, closeStore }: StoreContract): ContractClients {
   const runId = crypto.randomUUID();
@@ -43,9 +43,9 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
   });
 
   async function store(): Promise<Store> {
-    const created = await makeStore();
-    stores.push(created);
-    return created;
+    const newStore = await makeStore();
+    stores.push(newStore);
+    return newStore;
   }
   async function locks(options: Partial<LocksOptions> = {}): Promise<Locks> {
     return createLocks({ namespace, ...options, store: options.store ?? (await store()) });
@@ -55,7 +55,7 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
     const observer = await observerPromise;
     await vi.waitFor(
       async () => expect((await observer.inspect(name)).waiting).toBe(count),
-      CONDITION_TIMEOUT,
+      WAIT_FOR_OPTIONS,
     );
   }
   return {
@@ -68,15 +68,15 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
 }
 
 export function createEnqueue(untilWaiting: ContractClients["untilWaiting"]): ContractClients["enqueue"] {
-  return async (name, ...waits) => {
-    const started: ReturnType<(typeof waits)[number]>[] = [];
-    for (const wait of waits) {
-      const waiting = wait();
-      waiting.catch(() => {});
-      started.push(waiting);
-      await untilWaiting(name, started.length);
+  return async (name, ...waitStarters) => {
+    const startedWaits: ReturnType<(typeof waitStarters)[number]>[] = [];
+    for (const startWait of waitStarters) {
+      const pendingAcquire = startWait();
+      pendingAcquire.catch(() => {});
+      startedWaits.push(pendingAcquire);
+      await untilWaiting(name, startedWaits.length);
     }
-    return started;
+    return startedWaits;
   };
 }
 
@@ -84,31 +84,31 @@ export function createEnqueue(untilWaiting: ContractClients["untilWaiting"]): Co
  * Wraps a store so it stops responding after `die()`, as if its process were killed. `die()` waits for in-flight
  * requests, because a poll that's already been sent could still acquire a lock.
  */
-export function killable(store: Store): { readonly store: Store; die(): Promise<void> } {
-  let dead = false;
+export function makeKillable(store: Store): { readonly store: Store; die(): Promise<void> } {
+  let isDead = false;
   const inFlight: Promise<unknown>[] = [];
   const killController = new AbortController();
-  const never = () => new Promise<never>(() => {});
+  const neverSettle = () => new Promise<never>(() => {});
   return {
     store: {
       ...store,
       run: async (...args) => {
-        if (dead) return never();
+        if (isDead) return neverSettle();
         const reply = store.run(...args);
         inFlight.push(reply);
-        return reply.then((value) => (dead ? never() : value));
+        return reply.then((value) => (isDead ? neverSettle() : value));
       },
       ...(store.subscribe && {
         subscribe: (channel: string, onMessage: (message: string) => void, signal: AbortSignal) =>
           store.subscribe?.(
             channel,
-            (message) => dead || onMessage(message),
+            (message) => isDead || onMessage(message),
             AbortSignal.any([signal, killController.signal]),
           ) as never,
       }),
     },
     async die() {
-      dead = true;
+      isDead = true;
       killController.abort();
       await Promise.allSettled(inFlight);
     },
@@ -117,8 +117,8 @@ export function killable(store: Store): { readonly store: Store; die(): Promise<
 
 /** Wraps a store to disable notifications, forcing waiters to poll. */
 export function withoutWakeUps(store: Store): Store {
-  const { subscribe: _, ...others } = store;
-  return others;
+  const { subscribe: _, ...pollingStore } = store;
+  return pollingStore;
 }
 
 export function namesContract({ enqueue, locks, name }: ContractClients): void {
@@ -134,35 +134,37 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
     for (const lockName of names)
       expect(await client.tryAcquire(lockName), JSON.stringify(lockName)).not.toBeNull();
     for (const lockName of names) expect((await client.inspect(lockName)).name).toBe(lockName);
-    const listed: string[] = [];
+    const listedNames: string[] = [];
     let cursor: string | undefined;
     do {
       const page = await client.list({ prefix, ...(cursor && { cursor }), limit: 1000 });
-      listed.push(...page.locks.map((lock) => lock.name));
+      listedNames.push(...page.locks.map((lock) => lock.name));
       cursor = page.cursor;
     } while (cursor);
-    expect([...new Set(listed)].sort()).toEqual([...names].sort());
+    expect([...new Set(listedNames)].sort()).toEqual([...names].sort());
   });
 
   it("P11 a name in use as one kind of lock cannot be acquired as another", async () => {
     const client = await locks();
-    const lock = name();
-    await client.acquire(lock);
-    const mismatch = { code: "kind-mismatch" };
-    await expect(client.readWrite(lock).read.tryAcquire()).rejects.toMatchObject(mismatch);
-    await expect(client.semaphore(lock, { permits: 1 }).tryAcquire()).rejects.toMatchObject(mismatch);
+    const lockName = name();
+    await client.acquire(lockName);
+    const mismatchError = { code: "kind-mismatch" };
+    await expect(client.readWrite(lockName).read.tryAcquire()).rejects.toMatchObject(mismatchError);
+    await expect(client.semaphore(lockName, { permits: 1 }).tryAcquire()).rejects.toMatchObject(
+      mismatchError,
+    );
   });
 
   it("inspect returns holders and waiters with their metadata, but not the owner token", async () => {
-    const [ours, theirs] = [await locks(), await locks()];
-    const lock = name();
+    const [ourClient, otherClient] = [await locks(), await locks()];
+    const lockName = name();
     const metadata = { who: "ключ 🔑", n: 1, list: ["1", 1e21, null, true, "a  b"] };
-    const lease = await ours.acquire(lock, { metadata });
+    const lease = await ourClient.acquire(lockName, { metadata });
     const controller = new AbortController();
-    const [waiting] = await enqueue(lock, () =>
-      theirs.acquire(lock, { metadata: "1", signal: controller.signal }),
+    const [pendingAcquire] = await enqueue(lockName, () =>
+      otherClient.acquire(lockName, { metadata: "1", signal: controller.signal }),
     );
-    const inspection = await ours.inspect(lock);
+    const inspection = await ourClient.inspect(lockName);
     expect(inspection).toMatchObject({
       kind: "mutex",
       held: true,
@@ -172,7 +174,7 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
     });
     expect(JSON.stringify(inspection)).not.toContain(lease.owner);
     controller.abort("seen");
-    await expect(waiting).rejects.toBe("seen");
+    await expect(pendingAcquire).rejects.toBe("seen");
   });
 }
 

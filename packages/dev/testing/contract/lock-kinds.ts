@@ -6,7 +6,7 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   const openLock = async (lock: string) => (await locks()).readWrite(lock);
 
   it("readers share the lock, and a writer holds it exclusively", async () => {
-    const [a, b, c] = await openThree(name(), openLock);
+    const [a, b, c] = await openWithThreeClients(name(), openLock);
     const readers = [await a.read.acquire(), await b.read.acquire()];
     expect(await c.write.tryAcquire()).toBeNull();
     for (const reader of readers) expect(await reader.release()).toBe("released");
@@ -18,23 +18,23 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
 
   it("P6 a reader waits behind a writer that was already waiting", async () => {
     const lock = name();
-    const [a, b, c] = await openThree(lock, openLock);
-    const first = await a.read.acquire();
-    const [writing, reading] = await enqueue(
+    const [a, b, c] = await openWithThreeClients(lock, openLock);
+    const firstReader = await a.read.acquire();
+    const [pendingWriter, pendingReader] = await enqueue(
       lock,
       () => b.write.acquire(),
       () => c.read.acquire(),
     );
-    await first.release();
-    const writer = (await writing) as Lease;
+    await firstReader.release();
+    const writer = (await pendingWriter) as Lease;
     expect(await a.read.tryAcquire()).toBeNull();
     await writer.release();
-    expect(((await reading) as Lease).fence).toBeGreaterThan(writer.fence);
+    expect(((await pendingReader) as Lease).fence).toBeGreaterThan(writer.fence);
   });
 
   it("a reader's lease expires even while another reader keeps renewing its own lease", async () => {
     const lock = name();
-    const [a, b, c] = await openThree(lock, openLock);
+    const [a, b, c] = await openWithThreeClients(lock, openLock);
     const expiringLease = await a.read.acquire({ ttlMs: 500 });
     const renewedLease = await b.read.acquire({ ttlMs: 700, renew: true });
     await vi.waitFor(() => expect(expiringLease.signal.aborted).toBe(true), 3000);
@@ -46,12 +46,12 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
 
   it("a writer can downgrade to a reader, and a reader can upgrade only if there are no other readers", async () => {
     const lock = name();
-    const [a, b] = await openThree(lock, openLock);
+    const [a, b] = await openWithThreeClients(lock, openLock);
     const lease = await a.write.acquire();
     await a.downgrade(lease);
-    const other = await b.read.acquire({ waitMs: 0 });
+    const otherReader = await b.read.acquire({ waitMs: 0 });
     await expect(a.upgrade(lease)).rejects.toMatchObject({ code: "refused" });
-    await other.release();
+    await otherReader.release();
     const { fence } = lease;
     await a.upgrade(lease);
     expect(lease.fence).toBeGreaterThan(fence);
@@ -60,7 +60,7 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 }
 
-async function openThree<T>(lock: string, open: (lock: string) => Promise<T>): Promise<[T, T, T]> {
+async function openWithThreeClients<T>(lock: string, open: (lock: string) => Promise<T>): Promise<[T, T, T]> {
   return [await open(lock), await open(lock), await open(lock)];
 }
 
@@ -75,13 +75,13 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
   it("grants a lease only if its weight fits in the remaining permits", async () => {
     const lock = name();
     const [a, b] = [await openSemaphore(lock, 3), await openSemaphore(lock, 3)];
-    const heavy = await a.acquire({ weight: 2 });
-    const light = await b.acquire();
+    const heavyLease = await a.acquire({ weight: 2 });
+    const lightLease = await b.acquire();
     expect(await b.tryAcquire()).toBeNull();
-    await heavy.release();
+    await heavyLease.release();
     expect(await b.tryAcquire({ weight: 3 })).toBeNull();
     expect(await b.tryAcquire({ weight: 2 })).not.toBeNull();
-    expect(await light.release()).toBe("released");
+    expect(await lightLease.release()).toBe("released");
   });
 
   it("P1 a holder with a long TTL keeps its permit when another holder's short lease expires", async () => {
@@ -91,12 +91,12 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
       await openSemaphore(lock, 2),
       await openSemaphore(lock, 2),
     ];
-    const long = await a.acquire({ ttlMs: 60_000 });
-    const short = await b.acquire({ ttlMs: 800 });
-    await vi.waitFor(() => expect(short.signal.aborted).toBe(true), 3000);
-    const second = await c.acquire({ ttlMs: 60_000, waitMs: 2000 });
+    const longLease = await a.acquire({ ttlMs: 60_000 });
+    const shortLease = await b.acquire({ ttlMs: 800 });
+    await vi.waitFor(() => expect(shortLease.signal.aborted).toBe(true), 3000);
+    const replacementLease = await c.acquire({ ttlMs: 60_000, waitMs: 2000 });
     expect(await b.tryAcquire()).toBeNull();
-    for (const lease of [long, second]) expect(await lease.release()).toBe("released");
+    for (const lease of [longLease, replacementLease]) expect(await lease.release()).toBe("released");
   });
 
   it("P1 a client whose clock is wrong by hours neither steals nor loses a permit", async () => {
@@ -107,10 +107,10 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
       const skewedClient = await openSemaphore(lock, 1, { clock: skewedClock(offsetMs) });
       expect(await skewedClient.tryAcquire()).toBeNull();
       await lease.release();
-      const theirs = await skewedClient.acquire({ ttlMs: 30_000 });
-      expect(theirs.remainingMs()).toBeGreaterThan(20_000);
+      const skewedLease = await skewedClient.acquire({ ttlMs: 30_000 });
+      expect(skewedLease.remainingMs()).toBeGreaterThan(20_000);
       expect(await accurateClient.tryAcquire()).toBeNull();
-      expect(await theirs.release()).toBe("released");
+      expect(await skewedLease.release()).toBe("released");
     }
   });
 
@@ -122,55 +122,59 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
       await openSemaphore(lock, 2),
     ];
     const holder = await a.acquire();
-    const [heavy, light] = await enqueue(
+    const [heavyWaiter, lightWaiter] = await enqueue(
       lock,
       () => b.acquire({ weight: 2 }),
       () => c.acquire(),
     );
     expect(await a.tryAcquire()).toBeNull();
     await holder.release();
-    const first = (await heavy) as Lease;
-    await first.release();
-    expect(((await light) as Lease).fence).toBeGreaterThan(first.fence);
+    const heavyLease = (await heavyWaiter) as Lease;
+    await heavyLease.release();
+    expect(((await lightWaiter) as Lease).fence).toBeGreaterThan(heavyLease.fence);
   });
 
   it("each caller's own permit limit applies; resizing to fewer permits affects all callers", async () => {
     const lock = name();
-    const [twoPermits, threePermits] = [await openSemaphore(lock, 2), await openSemaphore(lock, 3)];
-    const leases = [await twoPermits.acquire(), await twoPermits.acquire()];
-    expect(await twoPermits.tryAcquire()).toBeNull();
-    leases.push(await threePermits.acquire());
-    expect(await threePermits.tryAcquire()).toBeNull();
-    await twoPermits.resize(1);
+    const [twoPermitSemaphore, threePermitSemaphore] = [
+      await openSemaphore(lock, 2),
+      await openSemaphore(lock, 3),
+    ];
+    const leases = [await twoPermitSemaphore.acquire(), await twoPermitSemaphore.acquire()];
+    expect(await twoPermitSemaphore.tryAcquire()).toBeNull();
+    leases.push(await threePermitSemaphore.acquire());
+    expect(await threePermitSemaphore.tryAcquire()).toBeNull();
+    await twoPermitSemaphore.resize(1);
     for (const lease of leases.slice(1)) await lease.release();
-    expect(await threePermits.tryAcquire()).toBeNull();
+    expect(await threePermitSemaphore.tryAcquire()).toBeNull();
   });
 }
 
 export function multipleLocksContract({ locks, name, untilWaiting }: ContractClients): void {
   it("acquireAll acquires all the locks or none, and ignores duplicate names", async () => {
-    const [ours, theirs] = [await locks(), await locks()];
+    const [ourClient, otherClient] = [await locks(), await locks()];
     const [a, b, c] = [name(), name(), name()];
-    const holder = await theirs.acquire(c);
-    await expect(ours.acquireAll([a, b, c], { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
-    expect(await theirs.tryAcquire(a)).not.toBeNull();
-    await theirs.forceRelease(a);
+    const holder = await otherClient.acquire(c);
+    await expect(ourClient.acquireAll([a, b, c], { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
+    expect(await otherClient.tryAcquire(a)).not.toBeNull();
+    await otherClient.forceRelease(a);
     await holder.release();
-    const lease = await ours.acquireAll([c, a, b, a]);
+    const lease = await ourClient.acquireAll([c, a, b, a]);
     expect(lease.names).toEqual([a, b, c].sort());
-    expect(await theirs.tryAcquire(b)).toBeNull();
+    expect(await otherClient.tryAcquire(b)).toBeNull();
     expect(await lease.extend(20_000)).toBeGreaterThan(15_000);
     expect(await lease.release()).toBe("released");
-    expect(await (await theirs.acquireAll([a, b, c], { waitMs: 0 })).release()).toBe("released");
+    expect(await (await otherClient.acquireAll([a, b, c], { waitMs: 0 })).release()).toBe("released");
   });
 
   it("acquireAll doesn't deadlock if callers request overlapping locks in opposite orders", async () => {
     const allNames = [name(), name(), name()];
     const heldNames = new Set<string>();
-    const runWorker = async (_: unknown, worker: number) => {
+    const runWorker = async (_: unknown, workerIndex: number) => {
       const client = await locks();
       for (let round = 0; round < 3; round++) {
-        const names = worker % 2 ? allNames.slice(round % 2) : allNames.slice(0, 2 + (round % 2)).reverse();
+        const names =
+          workerIndex % 2 ? allNames.slice(round % 2) : allNames.slice(0, 2 + (round % 2)).reverse();
         const lease = await client.acquireAll(names, { waitMs: 20_000 });
         for (const name of names) {
           expect(heldNames.has(name)).toBe(false);
@@ -185,17 +189,17 @@ export function multipleLocksContract({ locks, name, untilWaiting }: ContractCli
   });
 
   it("an aborted acquireAll releases the locks it had already acquired", async () => {
-    const [ours, theirs] = [await locks(), await locks()];
+    const [ourClient, otherClient] = [await locks(), await locks()];
     const [a, b] = [name(), name()].sort() as [string, string];
-    const holder = await theirs.acquire(b);
+    const holder = await otherClient.acquire(b);
     const controller = new AbortController();
-    const waiting = ours.acquireAll([a, b], { signal: controller.signal });
-    waiting.catch(() => {});
+    const pendingAcquire = ourClient.acquireAll([a, b], { signal: controller.signal });
+    pendingAcquire.catch(() => {});
     await untilWaiting(b, 1);
     controller.abort("enough");
-    await expect(waiting).rejects.toBe("enough");
+    await expect(pendingAcquire).rejects.toBe("enough");
     await untilWaiting(b, 0);
-    await (await theirs.acquire(a, { waitMs: 5000 })).release();
+    await (await otherClient.acquire(a, { waitMs: 5000 })).release();
     expect(await holder.release()).toBe("released");
   });
 }

@@ -33,19 +33,22 @@ export function duplicateRequestsContract({ enqueue, locks, name, store }: Contr
       ];
       const lock = name();
       const idleState = { held: false, used: 0, waiting: 0 };
-      const first = await acquire(client, lock);
+      const firstLease = await acquire(client, lock);
       expect((await observer.inspect(lock)).holders).toHaveLength(1);
-      expect(await first.extend(20_000)).toBeGreaterThan(15_000);
-      expect(await first.release()).toBe("released");
+      expect(await firstLease.extend(20_000)).toBeGreaterThan(15_000);
+      expect(await firstLease.release()).toBe("released");
       expect(await observer.inspect(lock)).toMatchObject(idleState);
 
       // To make a reader wait, hold a write lock, because readers don't block each other.
-      const held = await (acquireByKind[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
-      const [waiting] = await enqueue(lock, () => acquire(client, lock));
-      await held.release();
-      const lease = (await waiting) as Lease;
-      expect(held.fence).toBeGreaterThan(first.fence);
-      expect(lease.fence).toBeGreaterThan(held.fence);
+      const blockingLease = await (acquireByKind[kind === "reader" ? "writer" : kind] as Acquire)(
+        await locks(),
+        lock,
+      );
+      const [pendingAcquire] = await enqueue(lock, () => acquire(client, lock));
+      await blockingLease.release();
+      const lease = (await pendingAcquire) as Lease;
+      expect(blockingLease.fence).toBeGreaterThan(firstLease.fence);
+      expect(lease.fence).toBeGreaterThan(blockingLease.fence);
       expect(await lease.release()).toBe("released");
       expect(await observer.inspect(lock)).toMatchObject(idleState);
     },
@@ -79,13 +82,13 @@ const TRICKY_STRINGS = [
 export function repliesContract({ store, name }: ContractClients): void {
   it("passes keys and arguments to a script and back unchanged", async () => {
     const { run } = await store();
-    const tag = `{${name()}}`;
-    const keys = TRICKY_STRINGS.map((text) => `${tag}-${text.slice(0, 20)}`);
-    const sizes = TRICKY_STRINGS.map((text) => new TextEncoder().encode(text).length);
-    const echo = await createScript(
+    const hashTag = `{${name()}}`;
+    const keys = TRICKY_STRINGS.map((text) => `${hashTag}-${text.slice(0, 20)}`);
+    const byteLengths = TRICKY_STRINGS.map((text) => new TextEncoder().encode(text).length);
+    const echoScript = await createScript(
       "local sizes = {} for i, text in ipairs(ARGV) do sizes[i] = #text end return { KEYS, ARGV, sizes }",
     );
-    expect(await run(echo, keys, TRICKY_STRINGS)).toEqual([keys, TRICKY_STRINGS, sizes]);
+    expect(await run(echoScript, keys, TRICKY_STRINGS)).toEqual([keys, TRICKY_STRINGS, byteLengths]);
   });
 
   it.each([
@@ -108,8 +111,8 @@ export function repliesContract({ store, name }: ContractClients): void {
 
   it("passes 500 keys and 1,000 arguments in order, and also accepts none", async () => {
     const { run } = await store();
-    const tag = `{${name()}}`;
-    const keys = Array.from({ length: 500 }, (_, i) => `${tag}-${i}`);
+    const hashTag = `{${name()}}`;
+    const keys = Array.from({ length: 500 }, (_, i) => `${hashTag}-${i}`);
     const args = Array.from({ length: 1000 }, (_, i) => String(i));
     const script = await createScript("return { #KEYS, KEYS[500], #ARGV, ARGV[1], ARGV[1000] }");
     expect(await run(script, keys, args)).toEqual([500, keys[499], 1000, "0", "999"]);

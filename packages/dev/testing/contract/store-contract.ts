@@ -38,7 +38,7 @@ export function storeContract(contract: StoreContract): void {
     const clients = contractClients(contract);
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
-      describe("scripts", () => runContract(clients));
+      describe("scripts", () => scriptRunContract(clients));
       describe("wake-ups", () => wakeUpContract(clients));
     }
     locksContract(clients);
@@ -46,15 +46,15 @@ export function storeContract(contract: StoreContract): void {
   });
 }
 
-function runContract({ store, name }: ContractClients): void {
+function scriptRunContract({ store, name }: ContractClients): void {
   /** A script that no server has cached. */
   const uncachedScript = (source: string) => createScript(`${source} -- ${crypto.randomUUID()}`);
 
   it("runs a script whether or not the server has it cached", async () => {
     const script = await uncachedScript("return ARGV[1]");
-    const first = await store();
-    expect(await first.run(script, [name()], ["a"])).toBe("a");
-    expect(await first.run(script, [name()], ["b"])).toBe("b");
+    const firstStore = await store();
+    expect(await firstStore.run(script, [name()], ["a"])).toBe("a");
+    expect(await firstStore.run(script, [name()], ["b"])).toBe("b");
     expect(await (await store()).run(script, [name()], ["c"])).toBe("c");
   });
 
@@ -136,9 +136,9 @@ function runContract({ store, name }: ContractClients): void {
     await run(script, [name()], []);
     for (const reason of [1, ["granted"], new Error("enough"), new HoldfastError("lost", "another lease")]) {
       const controller = new AbortController();
-      const running = run(script, [name()], [], { signal: controller.signal });
+      const pendingRun = run(script, [name()], [], { signal: controller.signal });
       controller.abort(reason);
-      await expect(running).rejects.toBe(reason);
+      await expect(pendingRun).rejects.toBe(reason);
     }
   });
 

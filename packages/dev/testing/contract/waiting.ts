@@ -1,6 +1,6 @@
 import type { Lease } from "@holdfast/sdk";
 import { describe, expect, it, vi } from "vitest";
-import { type ContractClients, createScript, killable, withoutWakeUps } from "./clients.ts";
+import { type ContractClients, createScript, makeKillable, withoutWakeUps } from "./clients.ts";
 
 const CLAIM_MS = 500;
 
@@ -22,32 +22,32 @@ function waitingTests(
     const lock = name();
     const holder = await (await locks()).acquire(lock);
     const grantOrder: number[] = [];
-    const waits = [0, 1, 2, 3].map((i) => async () => {
+    const waitStarters = [0, 1, 2, 3].map((i) => async () => {
       const lease = await (await locks()).acquire(lock, { waitMs: 20_000 });
       grantOrder.push(i);
       await lease.release();
     });
-    const waiting = await enqueue(lock, ...waits);
+    const pendingAcquires = await enqueue(lock, ...waitStarters);
     expect(await (await locks()).tryAcquire(lock)).toBeNull();
     await holder.release();
-    await Promise.all(waiting);
+    await Promise.all(pendingAcquires);
     expect(grantOrder).toEqual([0, 1, 2, 3]);
   });
 
   it("P7 the next waiter gets the lock after a dead waiter's claim window (claimMs) expires", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
-    const { store: killableStore, die } = killable(await store());
+    const { store: killableStore, die } = makeKillable(await store());
     const dyingClient = await locks({ store: killableStore });
     const liveClient = await locks();
-    const [, next] = await enqueue(
+    const [, nextWaiter] = await enqueue(
       lock,
       () => dyingClient.acquire(lock, { claimMs: CLAIM_MS, waitMs: 60_000 }),
       () => liveClient.acquire(lock, { claimMs: CLAIM_MS }),
     );
     await die();
     await holder.release();
-    const lease = (await next) as Lease;
+    const lease = (await nextWaiter) as Lease;
     const inspection = await liveClient.inspect(lock);
     expect(inspection.lastFence).toBe(lease.fence);
     expect(grantedAt(lease) - grantedAt(holder)).toBeGreaterThanOrEqual(CLAIM_MS - 1);
@@ -58,9 +58,9 @@ function waitingTests(
     const holder = await (await locks()).acquire(lock);
     const controller = new AbortController();
     const client = await locks();
-    const [aborted] = await enqueue(lock, () => client.acquire(lock, { signal: controller.signal }));
+    const [abortedAcquire] = await enqueue(lock, () => client.acquire(lock, { signal: controller.signal }));
     controller.abort("enough");
-    await expect(aborted).rejects.toBe("enough");
+    await expect(abortedAcquire).rejects.toBe("enough");
     await untilWaiting(lock, 0);
     await expect(client.acquire(lock, { waitMs: 600 })).rejects.toMatchObject({ code: "timeout", lock });
     await untilWaiting(lock, 0);
@@ -72,8 +72,8 @@ function waitingTests(
     const lock = name();
     const expiringLease = await (await locks()).acquire(lock, { ttlMs: 900 });
     const client = await locks();
-    const [next] = await enqueue(lock, () => client.acquire(lock));
-    const delayMs = grantedAt((await next) as Lease) - grantedAt(expiringLease) - 900;
+    const [nextWaiter] = await enqueue(lock, () => client.acquire(lock));
+    const delayMs = grantedAt((await nextWaiter) as Lease) - grantedAt(expiringLease) - 900;
     expect(delayMs).toBeGreaterThanOrEqual(-1);
     expect(delayMs).toBeLessThan(1500);
     expect(expiringLease.remainingMs()).toBe(0);
@@ -84,27 +84,33 @@ function waitingTests(
   it("P1 a waiter's lease stays valid after its claim window (claimMs) has passed", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
-    const [client, theirs] = [await locks(), await locks()];
-    const [waiting] = await enqueue(lock, () => client.acquire(lock, { claimMs: CLAIM_MS, ttlMs: 5000 }));
+    const [client, otherClient] = [await locks(), await locks()];
+    const [pendingAcquire] = await enqueue(lock, () =>
+      client.acquire(lock, { claimMs: CLAIM_MS, ttlMs: 5000 }),
+    );
     await holder.release();
-    const lease = (await waiting) as Lease;
+    const lease = (await pendingAcquire) as Lease;
     await new Promise((resolve) => setTimeout(resolve, 2 * CLAIM_MS));
     expect(lease.remainingMs()).toBeGreaterThan(1000);
-    expect(await theirs.tryAcquire(lock)).toBeNull();
+    expect(await otherClient.tryAcquire(lock)).toBeNull();
     expect(await lease.release()).toBe("released");
   });
 }
 
 export function wakeUpContract({ store, name }: ContractClients): void {
-  const publish = () => createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
+  const createPublishScript = () => createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
 
   it("delivers only the subscribed channel's messages, once each and in order", async ({ skip }) => {
     const [publisher, subscriber] = [await store(), await store()];
     if (!subscriber.subscribe) return skip("this store has no subscriptions; its waiters poll");
-    const [channel, other, key] = [name(), name(), name()];
-    const received: string[] = [];
-    const stop = new AbortController();
-    await subscriber.subscribe(channel, (message) => received.push(message), stop.signal);
+    const [channel, otherChannel, key] = [name(), name(), name()];
+    const receivedMessages: string[] = [];
+    const unsubscribeController = new AbortController();
+    await subscriber.subscribe(
+      channel,
+      (message) => receivedMessages.push(message),
+      unsubscribeController.signal,
+    );
     const messages = [
       "granted a,b 1 2 3",
       "",
@@ -113,12 +119,12 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     ];
     for (const message of messages) {
       // Publish through one server, because messages from different cluster nodes may arrive out of order.
-      await publisher.run(await publish(), [key], [channel, message]);
-      await publisher.run(await publish(), [key], [other, "not for this one"]);
+      await publisher.run(await createPublishScript(), [key], [channel, message]);
+      await publisher.run(await createPublishScript(), [key], [otherChannel, "not for this one"]);
     }
-    await vi.waitFor(() => expect(received).toHaveLength(messages.length), 5000);
-    expect(received).toEqual(messages);
-    stop.abort();
+    await vi.waitFor(() => expect(receivedMessages).toHaveLength(messages.length), 5000);
+    expect(receivedMessages).toEqual(messages);
+    unsubscribeController.abort();
   });
 
   it("aborting the signal unsubscribes on the server, and subscribe rejects an already aborted signal", async ({
@@ -130,16 +136,16 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     // Each cluster node counts only its own subscribers, so publish on all of them.
     const nodeKeys = Array.from({ length: publisher.slotOf ? 50 : 1 }, () => name());
     const countSubscribers = async () => {
-      const script = await publish();
+      const script = await createPublishScript();
       const counts = await Promise.all(
         nodeKeys.map((key) => publisher.run(script, [key], [channel, "anybody?"])),
       );
       return Math.max(...(counts as number[]));
     };
-    const stop = new AbortController();
-    const { closed } = await subscriber.subscribe(channel, () => {}, stop.signal);
+    const unsubscribeController = new AbortController();
+    const { closed } = await subscriber.subscribe(channel, () => {}, unsubscribeController.signal);
     expect(await countSubscribers()).toBe(1);
-    stop.abort();
+    unsubscribeController.abort();
     await closed;
     await vi.waitFor(async () => expect(await countSubscribers()).toBe(0), 5000);
     expect(await subscriber.run(await createScript("return 1"), [name()], [])).toBe(1);

@@ -2,11 +2,15 @@ import type { Operation } from "./events.ts";
 import type { History, LockHistory } from "./history.ts";
 
 /** Checks a history for one kind of violation. Each event costs O(1) or O(log n). */
-export type Check = (history: History, checkOptions: ResolvedCheckOptions, report: Report) => void;
+export type HistoryCheck = (
+  history: History,
+  checkOptions: ResolvedCheckOptions,
+  report: ReportViolation,
+) => void;
 
 export function perLock(
-  check: (lock: LockHistory, checkOptions: ResolvedCheckOptions, report: Report) => void,
-): Check {
+  check: (lock: LockHistory, checkOptions: ResolvedCheckOptions, report: ReportViolation) => void,
+): HistoryCheck {
   return ({ names }, checkOptions, report) => {
     for (const lock of names.values()) check(lock, checkOptions, report);
   };
@@ -30,7 +34,11 @@ export interface Violation {
  *
  * @example report`${at}: ${{ op }} was granted ${{ name }} twice`;
  */
-export type Report = (strings: TemplateStringsArray, at: number, ...parts: readonly MessagePart[]) => void;
+export type ReportViolation = (
+  strings: TemplateStringsArray,
+  at: number,
+  ...parts: readonly MessagePart[]
+) => void;
 
 type MessagePart =
   | { readonly op: Operation }
@@ -43,7 +51,11 @@ type MessagePart =
   | number
   | undefined;
 
-export function createReporter(history: History, checkName: string, violations: Violation[]): Report {
+export function createReporter(
+  history: History,
+  checkName: string,
+  violations: Violation[],
+): ReportViolation {
   const ops = new Set<Operation>();
   const describePart = (part: MessagePart): string => {
     if (typeof part !== "object") return String(part);
@@ -53,9 +65,9 @@ export function createReporter(history: History, checkName: string, violations: 
     for (const op of involvedOps) ops.add(op);
     return "besides" in part ? "" : formatOps(history, involvedOps);
   };
-  return ([, first = "", ...strings], at, ...parts) => {
+  return ([, firstString = "", ...strings], at, ...parts) => {
     ops.clear();
-    const text = String.raw({ raw: [first.replace(": ", ""), ...strings] }, ...parts.map(describePart));
+    const text = String.raw({ raw: [firstString.replace(": ", ""), ...strings] }, ...parts.map(describePart));
     violations.push({ promise: checkName, at, ops: [...ops], text });
   };
 }
@@ -127,8 +139,8 @@ export function formatOps(history: History, ops: readonly Operation[]): string {
     return client === undefined ? `op ${op}` : `op ${op} (client ${client})`;
   });
   if (ops.length > MAX_LISTED_OPS) labels.push(`${ops.length - MAX_LISTED_OPS} more`);
-  const last = labels.pop() ?? "nobody";
-  return labels.length > 0 ? `${labels.join(", ")} and ${last}` : last;
+  const lastLabel = labels.pop() ?? "nobody";
+  return labels.length > 0 ? `${labels.join(", ")} and ${lastLabel}` : lastLabel;
 }
 
 export function formatTime(at: number): string {

@@ -12,19 +12,19 @@ export class Intervals {
   readonly #maxEnds: number[] = [];
 
   constructor(intervals: readonly Interval[]) {
-    const sorted = [...intervals].sort((a, b) => a.at - b.at);
-    this.#starts = sorted.map(({ at }) => at);
-    let latest = Number.NEGATIVE_INFINITY;
-    for (const { until } of sorted) {
-      latest = Math.max(latest, until);
-      this.#maxEnds.push(latest);
+    const sortedIntervals = [...intervals].sort((a, b) => a.at - b.at);
+    this.#starts = sortedIntervals.map(({ at }) => at);
+    let latestEnd = Number.NEGATIVE_INFINITY;
+    for (const { until } of sortedIntervals) {
+      latestEnd = Math.max(latestEnd, until);
+      this.#maxEnds.push(latestEnd);
     }
   }
 
   firstTimeBetween(from: number, to: number): number | undefined {
     if (this.latestEndAt(from) >= from) return from;
-    const next = this.#starts[this.#countStartedBy(from)];
-    return next !== undefined && next <= to ? next : undefined;
+    const nextStart = this.#starts[this.#countStartedBy(from)];
+    return nextStart !== undefined && nextStart <= to ? nextStart : undefined;
   }
 
   overlap(from: number, to: number): boolean {
@@ -32,8 +32,9 @@ export class Intervals {
   }
 
   startsBetween(from: number, to: number): boolean {
-    const next = this.#starts[countWhile(this.#starts.length, (i) => (this.#starts[i] as number) < from)];
-    return next !== undefined && next <= to;
+    const nextStart =
+      this.#starts[countWhile(this.#starts.length, (i) => (this.#starts[i] as number) < from)];
+    return nextStart !== undefined && nextStart <= to;
   }
 
   /** The latest end among intervals that started by `timestamp`, or NaN if none did. */
@@ -70,23 +71,23 @@ export class FaultIndex {
   /** When the server lost queue entries. Includes the `exclusion` faults. */
   readonly order: Intervals;
   /** When a client was dead or frozen. */
-  readonly down: IntervalsByClient;
+  readonly downtime: IntervalsByClient;
   /** When the monotonic clock of a client was stopped. */
   readonly clockStopped: IntervalsByClient;
   /** When a client may have missed published messages. */
   readonly missingMessages: IntervalsByClient;
   /** When a fault affected the server or this client. Excludes faults that only made the client miss messages. */
-  readonly affecting: IntervalsByClient;
+  readonly affectingClient: IntervalsByClient;
   /** When a response to the client may have been delayed. */
   readonly delayedResponses: IntervalsByClient;
   readonly all: readonly Fault[];
   /** Faults whose effects linger for the default `aftermathMs`. */
-  readonly #withDefaultAftermath: IntervalsByClient;
-  readonly #withOwnAftermath: IntervalsByClient;
+  readonly #defaultAftermathFaults: IntervalsByClient;
+  readonly #customAftermathFaults: IntervalsByClient;
 
   constructor(faults: readonly Fault[]) {
     this.all = faults;
-    this.delayedResponses = byClient(
+    this.delayedResponses = intervalsByClient(
       faults.flatMap((fault) => {
         const { at, until = at, delaysMs, breaks } = fault;
         if (delaysMs !== undefined) return [{ ...fault, until: until + delaysMs }];
@@ -96,14 +97,18 @@ export class FaultIndex {
     this.exclusion = toIntervals(faults.filter(({ breaks }) => breaks === "exclusion"));
     this.order = toIntervals(faults.filter(({ breaks }) => breaks === "exclusion" || breaks === "order"));
     const clientFaults = faults.filter(({ client }) => client !== undefined);
-    this.down = byClient(clientFaults.filter(({ breaks }) => breaks === "client"));
-    this.clockStopped = byClient(clientFaults.filter(({ clockStopped }) => clockStopped));
-    this.missingMessages = byClient(clientFaults.filter(({ breaks }) => breaks === "listening"));
-    const affecting = faults.filter(({ breaks, client }) => client === undefined || breaks !== "listening");
-    this.affecting = byClient(affecting);
-    this.#withDefaultAftermath = byClient(affecting.filter(({ feltMs }) => feltMs === undefined));
-    this.#withOwnAftermath = byClient(
-      affecting.flatMap((fault) => {
+    this.downtime = intervalsByClient(clientFaults.filter(({ breaks }) => breaks === "client"));
+    this.clockStopped = intervalsByClient(clientFaults.filter(({ clockStopped }) => clockStopped));
+    this.missingMessages = intervalsByClient(clientFaults.filter(({ breaks }) => breaks === "listening"));
+    const affectingFaults = faults.filter(
+      ({ breaks, client }) => client === undefined || breaks !== "listening",
+    );
+    this.affectingClient = intervalsByClient(affectingFaults);
+    this.#defaultAftermathFaults = intervalsByClient(
+      affectingFaults.filter(({ feltMs }) => feltMs === undefined),
+    );
+    this.#customAftermathFaults = intervalsByClient(
+      affectingFaults.flatMap((fault) => {
         const { at, until = at, feltMs } = fault;
         return feltMs === undefined ? [] : [{ ...fault, until: until + feltMs }];
       }),
@@ -113,8 +118,8 @@ export class FaultIndex {
   /** Whether a client or server fault may have affected this client between `from` and `to`. */
   wasAffected(client: string, from: number, to: number, aftermathMs: number): boolean {
     return (
-      this.#withDefaultAftermath(client).overlap(from - aftermathMs, to) ||
-      this.#withOwnAftermath(client).overlap(from, to)
+      this.#defaultAftermathFaults(client).overlap(from - aftermathMs, to) ||
+      this.#customAftermathFaults(client).overlap(from, to)
     );
   }
 
@@ -131,7 +136,7 @@ export class FaultIndex {
 
   /** The start of the first `lengthMs` period after `from` without client or server faults. */
   faultFreeFrom(client: string, from: number, lengthMs: number): number {
-    const faults = this.affecting(client);
+    const faults = this.affectingClient(client);
     let faultFreeAt = from;
     for (;;) {
       const at = faults.firstTimeBetween(faultFreeAt, faultFreeAt + lengthMs);
@@ -146,11 +151,11 @@ function toIntervals(faults: readonly Fault[]): Intervals {
   return new Intervals(faults.map(({ at, until = at }) => ({ at, until })));
 }
 
-function byClient(faults: readonly Fault[]): IntervalsByClient {
+function intervalsByClient(faults: readonly Fault[]): IntervalsByClient {
   const cache = new Map<string, Intervals>();
   return (client) => {
-    const cached = cache.get(client);
-    if (cached) return cached;
+    const cachedIntervals = cache.get(client);
+    if (cachedIntervals) return cachedIntervals;
     const clientIntervals = toIntervals(
       faults.filter((fault) => fault.client === undefined || fault.client === client),
     );

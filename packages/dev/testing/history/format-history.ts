@@ -18,25 +18,26 @@ export interface FormatOptions {
 export function formatHistory(events: readonly HistoryEvent[], options: FormatOptions = {}): string {
   const { from = Number.NEGATIVE_INFINITY, to = Number.POSITIVE_INFINITY } = options;
   const ops = options.ops && new Set(options.ops);
-  const clients = new Map<Operation, string>();
-  const lastStateByLock = new Map<string, string>();
+  const clientByOp = new Map<Operation, string>();
+  const lastStateKeyByLock = new Map<string, string>();
   const rows: string[][] = [];
 
   for (const event of events) {
-    if (event.type === "invoked") clients.set(event.op, event.client);
+    if (event.type === "invoked") clientByOp.set(event.op, event.client);
     if (event.type === "server" && ops) {
       const stateKey = stateKeyFor(event, ops);
-      const changed = lastStateByLock.get(event.name) !== stateKey;
-      lastStateByLock.set(event.name, stateKey);
-      if (!changed || stateKey === "" || event.at < from || event.at > to) continue;
+      const hasStateChanged = lastStateKeyByLock.get(event.name) !== stateKey;
+      lastStateKeyByLock.set(event.name, stateKey);
+      if (!hasStateChanged || stateKey === "" || event.at < from || event.at > to) continue;
     } else if (event.at < from || event.at > to || ("op" in event && ops && !ops.has(event.op))) continue;
     const op = "op" in event ? event.op : "";
-    const client = event.type === "fault" ? (event.client ?? "server") : (clients.get(op) ?? event.type);
+    const client = event.type === "fault" ? (event.client ?? "server") : (clientByOp.get(op) ?? event.type);
     rows.push([event.at.toFixed(3), client, op, describeEvent(event)]);
   }
 
-  const width = (column: number) => rows.reduce((max, row) => Math.max(max, row[column]?.length ?? 0), 0);
-  const widths = [width(0), width(1), width(2)] as const;
+  const columnWidth = (column: number) =>
+    rows.reduce((max, row) => Math.max(max, row[column]?.length ?? 0), 0);
+  const widths = [columnWidth(0), columnWidth(1), columnWidth(2)] as const;
   return rows
     .map(([at = "", client = "", op = "", description = ""]) =>
       `${at.padStart(widths[0])}  ${client.padEnd(widths[1])}  ${op.padEnd(widths[2])}  ${description}`.trimEnd(),

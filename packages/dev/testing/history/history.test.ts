@@ -7,11 +7,11 @@ import {
   a1,
   b1,
   c1,
-  end,
+  endEvent,
   eventsFor,
   fault,
   findViolations,
-  quiet,
+  quietEvent,
   serverState,
 } from "./test-support/event-builders.ts";
 
@@ -48,8 +48,8 @@ describe("formatHistory", () => {
     serverState(103, [a1.holds(102, 7)]),
     a1.releasing(104),
     a1.released(105, "expired"),
-    quiet(110),
-    end(200),
+    quietEvent(110),
+    endEvent(200),
   ];
 
   it("prints one line per event", () => {
@@ -95,15 +95,15 @@ describe("formatHistory", () => {
   });
 
   it("formats a history of 200,000 events", () => {
-    const long = Array.from({ length: 200_000 }, (_, at) => quiet(at));
+    const long = Array.from({ length: 200_000 }, (_, at) => quietEvent(at));
     expect(formatHistory(long).length).toBeGreaterThan(long.length);
   });
 });
 
 describe("the `well-formed` history check", () => {
   it.each<[string, HistoryEvent[]]>([
-    ['"quiet" at 5 comes after 10', [a1.invokes(10), quiet(5)]],
-    ['"quiet" at NaN comes after 10', [a1.invokes(10), quiet(Number.NaN)]],
+    ['"quiet" at 5 comes after 10', [a1.invokes(10), quietEvent(5)]],
+    ['"quiet" at NaN comes after 10', [a1.invokes(10), quietEvent(Number.NaN)]],
     ['op a1 has the event "lost" but was not invoked first', [a1.lost(10)]],
     ['op a1 has the event "lost" but was not invoked first', [a1.lost(10), a1.invokes(10)]],
     ["op a1 was invoked twice", [a1.invokes(10), a1.invokes(10)]],
@@ -114,7 +114,7 @@ describe("the `well-formed` history check", () => {
 
   it("accepts several events with the same timestamp", () => {
     expect(
-      findViolations("well-formed", [a1.invokes(10), a1.granted(10, 20, 1), b1.invokes(10), quiet(10)]),
+      findViolations("well-formed", [a1.invokes(10), a1.granted(10, 20, 1), b1.invokes(10), quietEvent(10)]),
     ).toEqual([]);
   });
 });

@@ -109,10 +109,10 @@ function recordEvent(record: OperationRecord, event: Indexed<RecordableEvent>, t
       break;
     case "converted":
     case "refused": {
-      const latest = conversions.at(-1);
-      if (!latest || latest.converted || latest.refused) break;
-      if (event.type === "converted") latest.converted = event;
-      else latest.refused = event;
+      const latestConversion = conversions.at(-1);
+      if (!latestConversion || latestConversion.converted || latestConversion.refused) break;
+      if (event.type === "converted") latestConversion.converted = event;
+      else latestConversion.refused = event;
       break;
     }
     case "extended":
@@ -154,7 +154,7 @@ function endTrustedPeriod({ trustedPeriod }: OperationRecord, { type, at }: Hand
  * exempt when the server loses it or the server's clock jumps. If that happens while the grant is in flight, the whole
  * lease is exempt.
  */
-export function exemptFrom(lock: LockHistory, record: OperationRecord): number {
+export function exclusionExemptFrom(lock: LockHistory, record: OperationRecord): number {
   const { trustedPeriod } = record;
   const lostAt =
     trustedPeriod &&

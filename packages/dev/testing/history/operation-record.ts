@@ -14,7 +14,7 @@ import type {
   Releasing,
 } from "./events.ts";
 
-type Request = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
+type AcquireRequest = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
 
 /** An event with its history index, since events can share a timestamp. */
 export type Indexed<Event = { readonly at: number }> = Event & { readonly index: number };
@@ -28,7 +28,7 @@ export interface Conversion {
 }
 
 /** What an operation's client did and learned. Keeps the first event of each kind. */
-export interface OperationRecord extends Required<Request> {
+export interface OperationRecord extends Required<AcquireRequest> {
   readonly invoked: Indexed<Invoked>;
   readonly exclusive: boolean;
   queued?: Indexed;
@@ -47,10 +47,10 @@ export interface OperationRecord extends Required<Request> {
 }
 
 /** Represents unlimited capacity. It must be finite because weights are added and subtracted. */
-const UNBOUNDED = 2 ** 45;
+const UNBOUNDED_CAPACITY = 2 ** 45;
 
 export function clampWeight(weight: number): number {
-  return Math.min(weight, UNBOUNDED);
+  return Math.min(weight, UNBOUNDED_CAPACITY);
 }
 
 export function createRecord(invoked: Indexed<Invoked>): OperationRecord {
@@ -62,10 +62,10 @@ export function createRecord(invoked: Indexed<Invoked>): OperationRecord {
 }
 
 export function findFence(record: OperationRecord, name: string): number | undefined {
-  return fenceIn(record, name, record.granted);
+  return fenceFromEvent(record, name, record.granted);
 }
 
-function fenceIn(
+function fenceFromEvent(
   { names }: OperationRecord,
   name: string,
   grantEvent?: Granted | Converted,
@@ -90,7 +90,7 @@ export function listFences(record: OperationRecord, name: string): FencingToken[
     const requestIndex = firstRequestByWeight.get(weight) ?? asked.index;
     if (grantEvent) firstRequestByWeight.clear();
     else firstRequestByWeight.set(weight, requestIndex);
-    const fence = fenceIn(record, name, grantEvent);
+    const fence = fenceFromEvent(record, name, grantEvent);
     if (!grantEvent || fence === undefined) return [];
     return [{ op: record.op, fence, at: grantEvent.at, index: grantEvent.index, requestIndex, weight }];
   });

@@ -13,7 +13,7 @@ export interface ServerHold {
    */
   readonly previousHold: ServerHold | undefined;
   readonly from: number;
-  readonly firstUntil: number;
+  readonly initialExpiry: number;
   /** When it expired or was removed. */
   to: number;
   /** When the lease was removed, if before it expired. */
@@ -36,54 +36,54 @@ const NO_HOLDS: readonly ServerHold[] = [];
 
 export function readServerHolds(states: readonly ServerState[]): ServerHolds {
   const all: ServerHold[] = [];
-  const byOperation = new Map<Operation, ServerHold[]>();
-  let previous: readonly ServerHold[] = [];
-  let queue: ServerState["queue"] = [];
+  const holdsByOperation = new Map<Operation, ServerHold[]>();
+  let previousHolds: readonly ServerHold[] = [];
+  let previousQueue: ServerState["queue"] = [];
 
   for (const state of states) {
     const { at, holders } = state;
-    const current: ServerHold[] = [];
+    const currentHolds: ServerHold[] = [];
     let position = 0;
     for (const holder of holders) {
-      position = findPosition(holder, previous, position);
-      let hold = previous[position];
+      position = findPosition(holder, previousHolds, position);
+      let hold = previousHolds[position];
       if (!hold || (at > hold.to && holder.until > at)) hold = startHold(holder, state);
       // Update the end time only if the period hasn't ended yet, because the server still lists an expired holder until
       // the next request. If a forward clock jump moved the expiration into the past, end the period now.
       else if (at <= hold.to) hold.to = Math.max(holder.until, at);
       hold.lastState = state;
-      current.push(hold);
+      currentHolds.push(hold);
       position++;
     }
-    for (const hold of previous) {
+    for (const hold of previousHolds) {
       if (hold.lastState === state || hold.to <= at) continue;
       hold.to = at;
       hold.removedAt = at;
     }
-    previous = current;
-    queue = state.queue;
+    previousHolds = currentHolds;
+    previousQueue = state.queue;
   }
   return {
     all,
-    of: (op) => byOperation.get(op) ?? NO_HOLDS,
+    of: (op) => holdsByOperation.get(op) ?? NO_HOLDS,
     countEndedBetween: (from, until) => all.filter(({ to }) => to >= from && to <= until).length,
   };
 
   function startHold(holder: ServerHolder, state: ServerState): ServerHold {
     const { op, attempt, fence, until } = holder;
     const weight = clampWeight(holder.weight);
-    const previousHold = previous.find(
+    const previousHold = previousHolds.find(
       (candidate) => candidate.op === op && candidate.attempt === attempt && candidate.to > state.at,
     );
-    const fromQueue = queue.some((waiter) => waiter.op === op && waiter.attempt === attempt);
+    const fromQueue = previousQueue.some((waiter) => waiter.op === op && waiter.attempt === attempt);
     const hold: ServerHold = {
       op,
       attempt,
       fence,
       weight,
-      previousHold: previousHold,
+      previousHold,
       from: state.at,
-      firstUntil: until,
+      initialExpiry: until,
       to: until,
       removedAt: undefined,
       fromQueue,
@@ -91,29 +91,29 @@ export function readServerHolds(states: readonly ServerState[]): ServerHolds {
       lastState: state,
     };
     all.push(hold);
-    const operationHolds = byOperation.get(op);
+    const operationHolds = holdsByOperation.get(op);
     if (operationHolds) operationHolds.push(hold);
-    else byOperation.set(op, [hold]);
+    else holdsByOperation.set(op, [hold]);
     return hold;
   }
 }
 
 /**
- * Returns the holder's index in `previous`, or `previous.length` if it's new. The order rarely changes, so the search
- * starts at `guess`.
+ * Returns the holder's index in `previousHolds`, or `previousHolds.length` if it's new. The order rarely changes, so the search
+ * starts at `startIndex`.
  */
 function findPosition(
   { op, attempt, fence, weight }: ServerHolder,
-  previous: readonly ServerHold[],
-  guess: number,
+  previousHolds: readonly ServerHold[],
+  startIndex: number,
 ): number {
-  for (let i = 0; i < previous.length; i++) {
-    const position = (guess + i) % previous.length;
-    const hold = previous[position] as ServerHold;
+  for (let i = 0; i < previousHolds.length; i++) {
+    const position = (startIndex + i) % previousHolds.length;
+    const hold = previousHolds[position] as ServerHold;
     const isSameAttempt = hold.op === op && hold.attempt === attempt && hold.fence === fence;
     if (isSameAttempt && hold.weight === clampWeight(weight)) return position;
   }
-  return previous.length;
+  return previousHolds.length;
 }
 
 /** When enough leases will have expired for `weight` to fit. */
@@ -123,12 +123,12 @@ export function availableAt(
 ): number {
   let spareCapacity = clampWeight(capacity) - weight;
   if (spareCapacity < 0) return Number.POSITIVE_INFINITY;
-  const latestExpiryFirst = holders.filter(({ until }) => until > at).sort((a, b) => b.until - a.until);
-  const blocker = latestExpiryFirst.find((holder) => {
+  const holdersByLatestExpiry = holders.filter(({ until }) => until > at).sort((a, b) => b.until - a.until);
+  const blockingHolder = holdersByLatestExpiry.find((holder) => {
     spareCapacity -= clampWeight(holder.weight);
     return spareCapacity < 0;
   });
-  return Math.max(at, closedUntil, blocker?.until ?? at);
+  return Math.max(at, closedUntil, blockingHolder?.until ?? at);
 }
 
 export interface QueueChange {
@@ -136,7 +136,7 @@ export interface QueueChange {
   readonly left: readonly ServerWaiter[];
   readonly joined: readonly ServerWaiter[];
   /** How many of `joined` are ahead of a waiter that stayed. */
-  readonly ahead: number;
+  readonly joinedAheadCount: number;
 }
 
 export function attemptKey({ op, attempt = "" }: { op: Operation; attempt?: string | undefined }): string {
@@ -151,29 +151,29 @@ const NO_WAITERS: readonly ServerWaiter[] = [];
 
 /** Takes linear time if few waiters changed. */
 export function compareQueues(
-  previous: readonly ServerWaiter[],
-  current: readonly ServerWaiter[],
+  previousQueue: readonly ServerWaiter[],
+  currentQueue: readonly ServerWaiter[],
 ): QueueChange {
   let i = 0;
-  while (i < previous.length && sameWaiter(previous[i], current[i])) i++;
-  if (i === previous.length && i === current.length)
-    return { left: NO_WAITERS, joined: NO_WAITERS, ahead: 0 };
+  while (i < previousQueue.length && sameWaiter(previousQueue[i], currentQueue[i])) i++;
+  if (i === previousQueue.length && i === currentQueue.length)
+    return { left: NO_WAITERS, joined: NO_WAITERS, joinedAheadCount: 0 };
 
   const left: ServerWaiter[] = [];
   const joined: ServerWaiter[] = [];
-  let ahead = 0;
-  for (let j = i; j < current.length; j++) {
-    const waiter = current[j] as ServerWaiter;
+  let joinedAheadCount = 0;
+  for (let j = i; j < currentQueue.length; j++) {
+    const waiter = currentQueue[j] as ServerWaiter;
     let matchIndex = i;
-    while (matchIndex < previous.length && !sameWaiter(previous[matchIndex], waiter)) matchIndex++;
-    if (matchIndex === previous.length) {
+    while (matchIndex < previousQueue.length && !sameWaiter(previousQueue[matchIndex], waiter)) matchIndex++;
+    if (matchIndex === previousQueue.length) {
       joined.push(waiter);
       continue;
     }
-    for (; i < matchIndex; i++) left.push(previous[i] as ServerWaiter);
-    ahead = joined.length;
+    for (; i < matchIndex; i++) left.push(previousQueue[i] as ServerWaiter);
+    joinedAheadCount = joined.length;
     i++;
   }
-  for (; i < previous.length; i++) left.push(previous[i] as ServerWaiter);
-  return { left, joined, ahead };
+  for (; i < previousQueue.length; i++) left.push(previousQueue[i] as ServerWaiter);
+  return { left, joined, joinedAheadCount };
 }

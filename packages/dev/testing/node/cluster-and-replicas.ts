@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "./free-port.ts";
 import { exchange } from "./redis-process.ts";
-import { type RedisServer, startAll, startRedisServer, stopAll } from "./redis-server.ts";
+import { type RedisServer, startRedisServer, startServers, stopServers } from "./redis-server.ts";
 
 const SLOT_COUNT = 16_384;
 const READY_TIMEOUT_MS = 30_000;
@@ -37,12 +37,12 @@ export interface RedisCluster extends AsyncDisposable {
  * const client = new Cluster(cluster.masters.map(({ port }) => ({ host: "127.0.0.1", port })));
  */
 export async function startRedisCluster(options: RedisClusterOptions = {}): Promise<RedisCluster> {
-  const { masters: count = 3, args = [] } = options;
-  if (!Number.isInteger(count) || count < 3 || count > 16)
-    throw new Error(`masters must be an integer from 3 to 16, not ${count}`);
+  const { masters: masterCount = 3, args = [] } = options;
+  if (!Number.isInteger(masterCount) || masterCount < 3 || masterCount > 16)
+    throw new Error(`masters must be an integer from 3 to 16, not ${masterCount}`);
   // Pick free cluster bus ports, because the default (10,000 above the server's port) may be in use.
-  const busPorts = await Promise.all(Array.from({ length: count }, freePort));
-  const masters = await startAll(
+  const busPorts = await Promise.all(Array.from({ length: masterCount }, freePort));
+  const masters = await startServers(
     busPorts.map((port) => ({
       args: [
         "--cluster-enabled",
@@ -57,14 +57,14 @@ export async function startRedisCluster(options: RedisClusterOptions = {}): Prom
   );
   return {
     masters,
-    masterOf: (slot) => masters[Math.floor((slot * count) / SLOT_COUNT)] as RedisServer,
+    masterOf: (slot) => masters[Math.floor((slot * masterCount) / SLOT_COUNT)] as RedisServer,
     ...(await awaitReadyOrStop(masters, formCluster(masters, busPorts))),
   };
 }
 
-async function awaitReadyOrStop(servers: readonly RedisServer[], ready: Promise<void>) {
-  const stop = () => stopAll(servers);
-  await ready.catch(async (error) => {
+async function awaitReadyOrStop(servers: readonly RedisServer[], readyPromise: Promise<void>) {
+  const stop = () => stopServers(servers);
+  await readyPromise.catch(async (error) => {
     await stop();
     throw error;
   });
@@ -72,7 +72,7 @@ async function awaitReadyOrStop(servers: readonly RedisServer[], ready: Promise<
 }
 
 async function formCluster(servers: readonly RedisServer[], busPorts: readonly number[]): Promise<void> {
-  const [first, ...others] = servers as [RedisServer];
+  const [firstServer, ...otherServers] = servers as [RedisServer];
   for (const [i, server] of servers.entries()) {
     const firstSlot = Math.ceil((i * SLOT_COUNT) / servers.length);
     const lastSlot = Math.ceil(((i + 1) * SLOT_COUNT) / servers.length) - 1;
@@ -83,8 +83,8 @@ async function formCluster(servers: readonly RedisServer[], busPorts: readonly n
     );
     if (!replies.startsWith("+OK\r\n+OK")) throw new Error(`the slots could not be assigned: ${replies}`);
   }
-  for (const [i, { port }] of others.entries())
-    await exchange(first.port, `CLUSTER MEET 127.0.0.1 ${port} ${busPorts[i + 1]}\r\n`);
+  for (const [i, { port }] of otherServers.entries())
+    await exchange(firstServer.port, `CLUSTER MEET 127.0.0.1 ${port} ${busPorts[i + 1]}\r\n`);
 
   const isFormed = async () =>
     (await Promise.all(servers.map((server) => seesWholeCluster(server, servers.length)))).every(Boolean);
@@ -99,17 +99,17 @@ async function waitUntil(condition: () => Promise<boolean>, timeoutMessage: stri
   }
 }
 
-async function seesWholeCluster({ port }: RedisServer, count: number): Promise<boolean> {
-  const info = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
+async function seesWholeCluster({ port }: RedisServer, nodeCount: number): Promise<boolean> {
+  const clusterInfo = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
   // Wait until this node has identified an incoming link from every other node. Until it identifies a link's sender, it
   // drops the messages published over that link.
-  if ((info.match(/^from\r$/gm) ?? []).length < count - 1) return false;
+  if ((clusterInfo.match(/^from\r$/gm) ?? []).length < nodeCount - 1) return false;
   return [
     "cluster_state:ok",
     `cluster_slots_ok:${SLOT_COUNT}`,
-    `cluster_known_nodes:${count}`,
-    `cluster_size:${count}`,
-  ].every((line) => info.includes(`${line}\r\n`));
+    `cluster_known_nodes:${nodeCount}`,
+    `cluster_size:${nodeCount}`,
+  ].every((line) => clusterInfo.includes(`${line}\r\n`));
 }
 
 /** Options for {@link startReplicatedRedis}. */
@@ -144,14 +144,14 @@ export interface ReplicatedRedis extends AsyncDisposable {
  * await redis.promote(redis.replicas[1]);
  */
 export async function startReplicatedRedis(options: ReplicatedRedisOptions = {}): Promise<ReplicatedRedis> {
-  const { replicas: count = 2, args = [] } = options;
-  if (!Number.isInteger(count) || count < 1 || count > 8)
-    throw new Error(`replicas must be an integer from 1 to 8, not ${count}`);
+  const { replicas: replicaCount = 2, args = [] } = options;
+  if (!Number.isInteger(replicaCount) || replicaCount < 1 || replicaCount > 8)
+    throw new Error(`replicas must be an integer from 1 to 8, not ${replicaCount}`);
   // By default, the primary waits 5 s for more replicas before it sends its data.
   const primary = await startRedisServer({ args: ["--repl-diskless-sync-delay", "0", ...args] });
-  const replicaof = ["--replicaof", `127.0.0.1 ${primary.port}`];
-  const replicaOptions = Array.from({ length: count }, () => ({ args: [...replicaof, ...args] }));
-  const replicas = await startAll(replicaOptions).catch(async (error) => {
+  const replicaOfArgs = ["--replicaof", `127.0.0.1 ${primary.port}`];
+  const replicaOptions = Array.from({ length: replicaCount }, () => ({ args: [...replicaOfArgs, ...args] }));
+  const replicas = await startServers(replicaOptions).catch(async (error) => {
     await primary.stop();
     throw error;
   });
@@ -169,12 +169,12 @@ export async function startReplicatedRedis(options: ReplicatedRedisOptions = {})
       const reply = await exchange(port, "REPLICAOF NO ONE\r\n");
       if (!reply.startsWith("+OK")) throw new Error(`the replica was not promoted: ${reply}`);
     },
-    ...(await awaitReadyOrStop([primary, ...replicas], untilInStep(count))),
+    ...(await awaitReadyOrStop([primary, ...replicas], untilInStep(replicaCount))),
   };
 }
 
 /** How many replicas have acknowledged all writes so far. */
 async function countSyncedReplicas({ port }: RedisServer): Promise<number> {
-  const [, count] = /:(\d+)/.exec(await exchange(port, "SET in-step 1 PX 1\r\nWAIT 8 50\r\n")) ?? [];
-  return Number(count ?? 0);
+  const [, syncedCount] = /:(\d+)/.exec(await exchange(port, "SET in-step 1 PX 1\r\nWAIT 8 50\r\n")) ?? [];
+  return Number(syncedCount ?? 0);
 }

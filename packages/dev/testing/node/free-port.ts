@@ -18,8 +18,8 @@ export async function freePort(): Promise<number> {
 
 function canListen(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    const probe = createServer();
-    probe.once("error", () => resolve(false));
-    probe.listen(port, "127.0.0.1", () => probe.close(() => resolve(true)));
+    const probeServer = createServer();
+    probeServer.once("error", () => resolve(false));
+    probeServer.listen(port, "127.0.0.1", () => probeServer.close(() => resolve(true)));
   });
 }

@@ -53,31 +53,31 @@ export class RedisStartError extends Error {
 
 export async function spawnRedis(options: RedisProcessOptions): Promise<ChildProcess> {
   const logPath = join(options.folder, "redis-server.log");
-  const output = openSync(logPath, "w");
-  const child = spawn(options.path, commandLine(options), {
+  const logDescriptor = openSync(logPath, "w");
+  const child = spawn(options.path, buildServerArgs(options), {
     cwd: options.folder,
-    stdio: ["ignore", output, output],
+    stdio: ["ignore", logDescriptor, logDescriptor],
     // Use a separate process group so Ctrl-C doesn't stop the server before its clients.
     detached: true,
   });
-  closeSync(output);
+  closeSync(logDescriptor);
   options.onProcess(child.pid);
   child.once("exit", () => options.onProcess(undefined));
   // The server must not keep the test process running. The reaper stops it afterwards.
   child.unref();
-  let failure: Error | undefined;
+  let spawnError: Error | undefined;
   child.once("error", (error) => {
-    failure = error;
+    spawnError = error;
   });
   const deadline = performance.now() + START_TIMEOUT_MS;
   while (performance.now() < deadline) {
-    if (hasExited(child) || failure) break;
+    if (hasExited(child) || spawnError) break;
     if (child.pid !== undefined && (await respondsToPing(options.port, child.pid))) return child;
     await sleep(POLL_INTERVAL_MS);
   }
   await killProcess(child, "SIGKILL");
   throw new RedisStartError(`redis-server did not start on port ${options.port}\n${readLogTail(logPath)}`, {
-    cause: failure,
+    cause: spawnError,
   });
 }
 
@@ -93,10 +93,21 @@ export function hasExited(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null;
 }
 
-function commandLine({ port, folder, args }: RedisProcessOptions): string[] {
+function buildServerArgs({ port, folder, args }: RedisProcessOptions): string[] {
   // `--save` options accumulate, so omit the default if the caller sets one.
-  const save = args.includes("--save") ? [] : ["--save", ""];
-  return ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--daemonize", "no", ...save, ...args];
+  const saveArgs = args.includes("--save") ? [] : ["--save", ""];
+  return [
+    "--port",
+    `${port}`,
+    "--bind",
+    "127.0.0.1",
+    "--dir",
+    folder,
+    "--daemonize",
+    "no",
+    ...saveArgs,
+    ...args,
+  ];
 }
 
 function readLogTail(logPath: string): string {

@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { isAlive } from "../../gateway/test-client.ts";
+import { isProcessAlive } from "../../gateway/test-client.ts";
 import { startRedisCluster, startReplicatedRedis } from "./cluster-and-replicas.ts";
 import { realRedis } from "./engines.ts";
 import { engines, type RedisServer, redisServerPath, startRedisServer } from "./index.ts";
@@ -43,7 +43,7 @@ describe.skipIf(redisServerPath() === null)("startRedisServer", () => {
     const folder = (await ask(server.port, "CONFIG GET dir"))[4] ?? "";
     expect(existsSync(folder)).toBe(true);
     await Promise.all([server.stop(), server.stop()]);
-    expect(isAlive(server.pid)).toBe(false);
+    expect(isProcessAlive(server.pid)).toBe(false);
     expect(existsSync(folder)).toBe(false);
     await expect(server.restart()).rejects.toThrow("stopped");
   });
@@ -53,7 +53,7 @@ describe.skipIf(redisServerPath() === null)("startRedisServer", () => {
     const before = server.pid;
     await ask(server.port, "SET k v");
     await server.kill();
-    expect(isAlive(before)).toBe(false);
+    expect(isProcessAlive(before)).toBe(false);
     await server.restart();
     expect(server.pid).not.toBe(before);
     expect(await ask(server.port, "GET k")).toEqual(["$1", "v"]);
@@ -93,9 +93,9 @@ describe.skipIf(redisServerPath() === null)("startRedisServer", () => {
     const [line] = (await once(parent.stdout, "data")) as [Buffer];
     const [pid = 0, port = 0] = line.toString().trim().split(" ").map(Number);
     const folder = (await ask(port, "CONFIG GET dir"))[4] ?? "";
-    expect(isAlive(pid)).toBe(true);
+    expect(isProcessAlive(pid)).toBe(true);
     parent.kill("SIGKILL");
-    await vi.waitFor(() => expect([isAlive(pid), existsSync(folder)]).toEqual([false, false]), 5_000);
+    await vi.waitFor(() => expect([isProcessAlive(pid), existsSync(folder)]).toEqual([false, false]), 5_000);
   });
 });
 

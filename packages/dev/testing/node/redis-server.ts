@@ -71,7 +71,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
   const args = options.args ?? [];
   const folder = await mkdtemp(join(tmpdir(), "holdfast-redis-"));
   const reaper = startReaper(folder);
-  const start = (port: number): Promise<ChildProcess> =>
+  const spawnOnPort = (port: number): Promise<ChildProcess> =>
     spawnRedis({ path, port, folder, args, onProcess: reaper.watch });
   const cleanup = async (): Promise<void> => {
     reaper.dismiss();
@@ -81,7 +81,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
   let child: ChildProcess;
   let port: number;
   try {
-    [child, port] = await startOnPort(options.port, start);
+    [child, port] = await startOnPort(options.port, spawnOnPort);
   } catch (error) {
     await cleanup();
     throw error;
@@ -108,7 +108,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
         child.kill("SIGCONT");
         await killProcess(child, "SIGTERM");
       }
-      child = await start(port);
+      child = await spawnOnPort(port);
     },
     stop() {
       stopPromise ??= killProcess(child, "SIGKILL").then(cleanup);
@@ -125,12 +125,12 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
  */
 async function startOnPort(
   requestedPort: number | undefined,
-  start: (port: number) => Promise<ChildProcess>,
+  spawnOnPort: (port: number) => Promise<ChildProcess>,
 ): Promise<[ChildProcess, number]> {
   for (let attempt = 1; ; attempt++) {
     const port = requestedPort ?? (await freePort());
     try {
-      return [await start(port), port];
+      return [await spawnOnPort(port), port];
     } catch (error) {
       const canRetry =
         requestedPort === undefined && error instanceof RedisStartError && attempt < PORT_ATTEMPTS;
@@ -139,15 +139,15 @@ async function startOnPort(
   }
 }
 
-export async function startAll(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
+export async function startServers(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
   const outcomes = await Promise.allSettled(options.map(startRedisServer));
-  const failed = outcomes.find((outcome) => outcome.status === "rejected");
+  const failedStart = outcomes.find((outcome) => outcome.status === "rejected");
   const servers = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
-  if (!failed) return servers;
-  await stopAll(servers);
-  throw failed.reason;
+  if (!failedStart) return servers;
+  await stopServers(servers);
+  throw failedStart.reason;
 }
 
-export async function stopAll(servers: readonly RedisServer[]): Promise<void> {
+export async function stopServers(servers: readonly RedisServer[]): Promise<void> {
   await Promise.all(servers.map((server) => server.stop()));
 }

@@ -32,27 +32,27 @@ export function findValkeyWasm(): Promise<string> {
 }
 
 async function findOrInstall(): Promise<string> {
-  const folders = [import.meta.url, join(process.cwd(), "_")]
-    .flatMap((from) => createRequire(from).resolve.paths(PACKAGE_NAME) ?? [])
+  const candidateFolders = [import.meta.url, join(process.cwd(), "_")]
+    .flatMap((resolveBase) => createRequire(resolveBase).resolve.paths(PACKAGE_NAME) ?? [])
     .map((folder) => join(folder, PACKAGE_NAME));
-  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "holdfast");
-  const target = join(cache, `${PACKAGE_NAME}-${VERSION}`);
-  const cachedFolder = join(target, "node_modules", PACKAGE_NAME);
-  const existingFolder = [...folders, cachedFolder].find((folder) =>
+  const cacheFolder = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "holdfast");
+  const installFolder = join(cacheFolder, `${PACKAGE_NAME}-${VERSION}`);
+  const cachedFolder = join(installFolder, "node_modules", PACKAGE_NAME);
+  const existingFolder = [...candidateFolders, cachedFolder].find((folder) =>
     existsSync(join(folder, "build/valkey.wasm")),
   );
   if (existingFolder !== undefined) return existingFolder;
 
-  await mkdir(cache, { recursive: true });
-  const folder = await mkdtemp(join(cache, "download-"));
+  await mkdir(cacheFolder, { recursive: true });
+  const downloadFolder = await mkdtemp(join(cacheFolder, "download-"));
   try {
-    await download(folder);
+    await download(downloadFolder);
     // Another process may have installed it first.
-    await rename(folder, target).catch((error) => {
+    await rename(downloadFolder, installFolder).catch((error) => {
       if (!existsSync(cachedFolder)) throw error;
     });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(downloadFolder, { recursive: true, force: true });
   }
   return cachedFolder;
 }

@@ -1,5 +1,5 @@
 import type { CommandTable } from "../../gateway/engine/commands.ts";
-import type { Argument } from "../../gateway/engine/connection.ts";
+import type { CommandArgument } from "../../gateway/engine/connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { buildResponse, errorBody, type Reply } from "../../gateway/reply.ts";
@@ -16,7 +16,7 @@ interface HttpResponse {
 // Most earlier builds of `carryOut` returned the response directly, but one returned a promise. This type supports
 // both.
 /** A response that also works as a promise of itself. */
-export type CarriedOut = HttpResponse & Promise<HttpResponse | undefined>;
+export type ThenableResponse = HttpResponse & Promise<HttpResponse | undefined>;
 
 interface CarryOutDependencies {
   readonly table: CommandTable;
@@ -28,11 +28,15 @@ interface CarryOutDependencies {
    * Runs the command `sentArgs`, and returns its reply after passing it through `mapReply`. Command listeners see that reply
    * with the client's original `args`.
    */
-  send(sentArgs: readonly Argument[], args: readonly string[], mapReply: (reply: Reply) => Reply): Reply;
+  send(
+    sentArgs: readonly CommandArgument[],
+    args: readonly string[],
+    mapReply: (reply: Reply) => Reply,
+  ): Reply;
 }
 
 const TRANSACTION_PATH = /\/multi-exec\/?(?:\?|$)/;
-const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
+const NO_SCRIPT_ERROR = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
 /** The deprecated `carryOut` method is synchronous, so it can't use the gateway's asynchronous executor. */
 export function createCarryOut({
@@ -44,22 +48,27 @@ export function createCarryOut({
   send,
 }: CarryOutDependencies) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
-  const sources = new Map<string, Argument>();
+  const scriptSources = new Map<string, CommandArgument>();
 
-  function run(command: Parameters<KeyLocking["prepare"]>[0], findFault: FindScriptFault): Reply {
+  function runCommand(command: Parameters<KeyLocking["prepare"]>[0], findFault: FindScriptFault): Reply {
     const args = command.args.map(String);
-    const prepared = keyLocking.prepare(command);
-    if (prepared.source !== undefined) sources.set(sha1(prepared.source), prepared.source);
+    const preparedCommand = keyLocking.prepare(command);
+    if (preparedCommand.source !== undefined)
+      scriptSources.set(sha1(preparedCommand.source), preparedCommand.source);
     const fault = command.name.startsWith("eval") ? findFault(args) : undefined;
-    if (!fault) return send(prepared.args, args, prepared.reply ?? ((reply) => reply));
+    if (!fault) return send(preparedCommand.args, args, preparedCommand.reply ?? ((reply) => reply));
     // Faults are injected into the script source. If only the digest is known, the client must send the source.
-    const source = prepared.source ?? sources.get(String(prepared.args[1]));
-    if (source === undefined) return NO_SCRIPT;
-    return send(["EVAL", wrapWithFaults(source, fault, true), ...prepared.args.slice(2)], args, (reply) => {
-      const decoded = readOutcome(reply);
-      fault.ended(decoded?.outcome);
-      return decoded ? decoded.reply : reply;
-    });
+    const source = preparedCommand.source ?? scriptSources.get(String(preparedCommand.args[1]));
+    if (source === undefined) return NO_SCRIPT_ERROR;
+    return send(
+      ["EVAL", wrapWithFaults(source, fault, true), ...preparedCommand.args.slice(2)],
+      args,
+      (reply) => {
+        const decodedReply = readOutcome(reply);
+        fault.ended(decodedReply?.outcome);
+        return decodedReply ? decodedReply.reply : reply;
+      },
+    );
   }
 
   function executeSync(request: BufferedRequest, afterCalls: number | undefined): HttpResponse {
@@ -70,7 +79,7 @@ export function createCarryOut({
     try {
       const target = readTarget(url.replace(/^\w+:\/\/[^/?#]+/, ""));
       const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
-      const replies = commands.map((command) => run(command, findFault));
+      const replies = commands.map((command) => runCommand(command, findFault));
       const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";
       const response = buildResponse(kind, replies, { resp2: false, encoding });
       return { status: response.status, body: String(response.body) };
@@ -88,7 +97,7 @@ export function createCarryOut({
     time.entered();
     return isDown() ? undefined : addPromiseMethods(executeSync(request, stopAfter));
   }
-  return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
+  return carryOut as (...args: Parameters<typeof carryOut>) => ThenableResponse;
 }
 
 /** The added methods aren't enumerable, so the response still equals a plain object. */

@@ -25,7 +25,7 @@ const MAX_FAULTS_PER_KIND = 4;
 const MAX_DOWN_MS = 2000;
 const MAX_STALL_MS = 20_000;
 const MAX_CLOCK_STEP_MS = 60_000;
-const MAX_LAG_MS = 1000;
+const MAX_REPLICA_LAG_MS = 1000;
 /**
  * How long clients may take to notice a server clock change. A client notices it in its next response, and every waiter
  * polls at least every 30 s.
@@ -61,20 +61,20 @@ export function planFaults({
       const clientRoll = random.between(0, 1);
       const stallMs = random.magnitude(20, MAX_STALL_MS);
       const downMs = random.magnitude(1, MAX_DOWN_MS);
-      const lagMs = random.magnitude(1, MAX_LAG_MS);
-      const stepMs = random.magnitude(1, MAX_CLOCK_STEP_MS);
-      const serverStepMs = random.magnitude(...SERVER_CLOCK_STEP_MS);
+      const replicaLagMs = random.magnitude(1, MAX_REPLICA_LAG_MS);
+      const clockStepMs = random.magnitude(1, MAX_CLOCK_STEP_MS);
+      const serverClockStepMs = random.magnitude(...SERVER_CLOCK_STEP_MS);
       const stepsBackward = random.chance(0.5);
       if (i >= faultCount || !kinds.has(kind)) continue;
       const id = `!${i + 1}`;
 
-      const injectClientFault = (apply: (client: TargetClient) => void, durationMs?: number) => {
-        const running = [...clients].filter(([, { machine }]) => machine.state === "running");
-        const [name, client] = running[Math.floor(clientRoll * running.length)] ?? [];
-        if (client && injector.inject(kind, id, name, durationMs)) apply(client);
+      const injectClientFault = (applyFault: (client: TargetClient) => void, durationMs?: number) => {
+        const runningClients = [...clients].filter(([, { machine }]) => machine.state === "running");
+        const [name, client] = runningClients[Math.floor(clientRoll * runningClients.length)] ?? [];
+        if (client && injector.inject(kind, id, name, durationMs)) applyFault(client);
       };
-      const injectServerFault = (apply: (server: SimulatedServer) => void, durationMs?: number) => {
-        if (server && injector.inject(kind, id, undefined, durationMs)) apply(server);
+      const injectServerFault = (applyFault: (server: SimulatedServer) => void, durationMs?: number) => {
+        if (server && injector.inject(kind, id, undefined, durationMs)) applyFault(server);
       };
       const faultActions: Record<Disaster, () => void> = {
         "cut-stream": () => injectClientFault(streamFault("cut")),
@@ -95,20 +95,21 @@ export function planFaults({
         },
         "step-clock": () =>
           injectClientFault(({ machine }) =>
-            machine.stepWall(stepsBackward && !maySuspend ? -stepMs : stepMs),
+            machine.stepWall(stepsBackward && !maySuspend ? -clockStepMs : clockStepMs),
           ),
         "flush-scripts": () => injectServerFault((target) => target.command("SCRIPT", "FLUSH")),
         restart: () => injectServerFault((target) => target.restart(downMs, "kept"), downMs),
         "lose-data": () => injectServerFault((target) => target.restart(downMs, "lost"), downMs),
         failover() {
           server?.copy();
-          time.at(time.nowMs + lagMs, () =>
+          time.at(time.nowMs + replicaLagMs, () =>
             injectServerFault((target) => target.restart(downMs, "as copied"), downMs),
           );
         },
         "step-server-clock": () =>
           injectServerFault(
-            (target) => target.stepClock(stepsBackward && !mayLoseData ? -serverStepMs : serverStepMs),
+            (target) =>
+              target.stepClock(stepsBackward && !mayLoseData ? -serverClockStepMs : serverClockStepMs),
             CLOCK_STEP_DETECTION_MS,
           ),
         "out-of-memory": () => injectServerFault((target) => target.fillMemory(downMs), downMs),

@@ -94,18 +94,18 @@ export interface FaultInjector {
 
 export function createInjector(
   time: VirtualTime,
-  rates: ReadonlyMap<FaultKind, number>,
+  faultRates: ReadonlyMap<FaultKind, number>,
   excludedIds: ReadonlySet<string>,
 ): FaultInjector {
   const injected: InjectedFault[] = [];
   const listeners: ((fault: InjectedFault) => void)[] = [];
-  let ended = false;
+  let hasInjectionEnded = false;
   return {
     injected,
-    rate: (kind) => (ended ? 0 : (rates.get(kind) ?? 0)),
+    rate: (kind) => (hasInjectionEnded ? 0 : (faultRates.get(kind) ?? 0)),
     inject(kind, id, client, durationMs, server) {
       const fullId = `${kind} ${id}`;
-      if (ended || excludedIds.has(fullId)) return false;
+      if (hasInjectionEnded || excludedIds.has(fullId)) return false;
       const fault: InjectedFault = {
         id: fullId,
         kind,
@@ -119,7 +119,7 @@ export function createInjector(
       return true;
     },
     end() {
-      ended = true;
+      hasInjectionEnded = true;
     },
     onFault: (listener) => void listeners.push(listener),
   };

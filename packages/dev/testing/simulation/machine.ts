@@ -36,8 +36,8 @@ export interface Machine {
 interface Timer {
   /** On the machine's monotonic clock. */
   readonly dueMs: number;
-  readonly fire: () => void;
-  planned: Planned;
+  readonly callback: () => void;
+  scheduledEvent: Planned;
 }
 
 /**
@@ -59,10 +59,10 @@ export function createMachine(
   let state: Machine["state"] = "running";
   let thawEvent: Planned | undefined;
   let clockStoppedAt: number | undefined;
-  let backlog: { what: () => void; isTimer: boolean }[] = [];
+  let deferredCallbacks: { what: () => void; isTimer: boolean }[] = [];
   const timers = new Map<number, Timer>();
   let lastHandle = 0;
-  let unblock: (() => void) | undefined;
+  let resolveBlock: (() => void) | undefined;
 
   const monotonicNow = () => startMs + ((clockStoppedAt ?? time.nowMs) - totalStoppedMs) * rate;
   /** The true time at which the monotonic clock shows `dueMs`. */
@@ -81,7 +81,7 @@ export function createMachine(
       time.entered();
       if (stands) advanceWorkerClock();
       what();
-    } else if (state === "frozen") backlog.push({ what, isTimer });
+    } else if (state === "frozen") deferredCallbacks.push({ what, isTimer });
   }
 
   /** A Worker fires timers in due order, even if multiple are overdue. */
@@ -90,24 +90,24 @@ export function createMachine(
     return handle;
   }
 
-  function scheduleTimer(handle: number, dueMs: number, fire: () => void): Timer {
-    const run = (): void =>
+  function scheduleTimer(handle: number, dueMs: number, callback: () => void): Timer {
+    const onDue = (): void =>
       deliver(() => {
         if (!timers.has(handle)) return;
-        const next = stands ? findEarliestTimer() : handle;
-        const timer = timers.get(next) as Timer;
-        timers.delete(next);
-        if (next !== handle) {
-          timer.planned.cancel();
-          timers.set(handle, { dueMs, fire, planned: time.at(time.nowMs, run) });
+        const nextHandle = stands ? findEarliestTimer() : handle;
+        const timer = timers.get(nextHandle) as Timer;
+        timers.delete(nextHandle);
+        if (nextHandle !== handle) {
+          timer.scheduledEvent.cancel();
+          timers.set(handle, { dueMs, callback, scheduledEvent: time.at(time.nowMs, onDue) });
         }
-        timer.fire();
+        timer.callback();
       }, true);
     const jitterMs = random.between(...TIMER_JITTER_MS);
     return {
       dueMs,
-      fire,
-      planned: time.at(toTrueTime(dueMs) + (stands ? Math.abs(jitterMs) : jitterMs), run),
+      callback,
+      scheduledEvent: time.at(toTrueTime(dueMs) + (stands ? Math.abs(jitterMs) : jitterMs), onDue),
     };
   }
 
@@ -116,7 +116,7 @@ export function createMachine(
     state = "frozen";
     if (clockStops && !stands) {
       clockStoppedAt = time.nowMs;
-      for (const timer of timers.values()) timer.planned.cancel();
+      for (const timer of timers.values()) timer.scheduledEvent.cancel();
     }
     thawEvent = time.at(time.nowMs + ms, thaw);
   }
@@ -129,28 +129,30 @@ export function createMachine(
       totalStoppedMs += time.nowMs - clockStoppedAt;
       clockStoppedAt = undefined;
       for (const [handle, timer] of timers)
-        timers.set(handle, scheduleTimer(handle, timer.dueMs, timer.fire));
+        timers.set(handle, scheduleTimer(handle, timer.dueMs, timer.callback));
     }
     time.entered();
-    unblock?.();
-    unblock = undefined;
+    resolveBlock?.();
+    resolveBlock = undefined;
     // Platforms run overdue timers and received messages in either order, each callback as its own task.
-    const timersFirst = random.chance(0.5) || stands;
-    backlog.sort((a, b) => Number(b.isTimer === timersFirst) - Number(a.isTimer === timersFirst));
-    for (const { what } of backlog) time.at(time.nowMs, () => deliver(what));
-    backlog = [];
+    const runsTimersFirst = random.chance(0.5) || stands;
+    deferredCallbacks.sort(
+      (a, b) => Number(b.isTimer === runsTimersFirst) - Number(a.isTimer === runsTimersFirst),
+    );
+    for (const { what } of deferredCallbacks) time.at(time.nowMs, () => deliver(what));
+    deferredCallbacks = [];
   }
 
   const clock: Clock = {
     now,
     wall: () => (stands ? now() : Math.floor(wallOffsetMs + time.nowMs * rate)),
-    setTimeout(fire, ms) {
+    setTimeout(callback, ms) {
       const handle = ++lastHandle;
-      timers.set(handle, scheduleTimer(handle, now() + Math.max(ms, 0), fire));
+      timers.set(handle, scheduleTimer(handle, now() + Math.max(ms, 0), callback));
       return handle;
     },
     clearTimeout(handle) {
-      timers.get(handle as number)?.planned.cancel();
+      timers.get(handle as number)?.scheduledEvent.cancel();
       timers.delete(handle as number);
     },
     randomBytes: random.bytes,
@@ -172,16 +174,16 @@ export function createMachine(
       if (state !== "running") return Promise.resolve();
       freeze(ms, false);
       return new Promise((resolve) => {
-        unblock = resolve;
+        resolveBlock = resolve;
       });
     },
     thaw,
     kill() {
       thawEvent?.cancel();
       state = "dead";
-      for (const timer of timers.values()) timer.planned.cancel();
+      for (const timer of timers.values()) timer.scheduledEvent.cancel();
       timers.clear();
-      backlog = [];
+      deferredCallbacks = [];
     },
     stepWall(ms) {
       wallOffsetMs += ms;

@@ -1,11 +1,11 @@
 import { type BufferedRequest, readRequest } from "../fetch-request.ts";
 import type { NetworkFault, ScriptFault } from "./faults.ts";
 import type { ServerAnswer } from "./server.ts";
-import { createStreams, type NetworkContext, type Streams } from "./streams.ts";
+import { createStreams, type EventStreams, type NetworkContext } from "./streams.ts";
 
 export interface Network {
   readonly fetch: typeof globalThis.fetch;
-  readonly streams: Streams;
+  readonly streams: EventStreams;
   /** Silently drops all messages in both directions for `ms`. */
   partition(ms: number): void;
   heal(): void;
@@ -41,7 +41,7 @@ export function createNetwork(context: NetworkContext): Network {
     // Time until the connection breaks if no response arrives. Undefined means never.
     const disconnectAfterMs = random.chance(0.5) ? random.magnitude(1, 500) : undefined;
     const repeatAfterMs = random.magnitude(1, MAX_REPEAT_DELAY_MS);
-    const code = random.pick([429, 500, 502, 503]);
+    const proxyStatus = random.pick([429, 500, 502, 503]);
     const reachesServer = random.chance(0.4);
     const retryAfter = random.chance(0.3) ? "1" : undefined;
     const afterCalls = scriptStopRandom.whole(0, MAX_COMMANDS_BEFORE_STOP);
@@ -52,7 +52,7 @@ export function createNetwork(context: NetworkContext): Network {
     const isRequestLost = tryInject("lose-request", lossRoll);
     const isReplyLost = !isRequestLost && tryInject("lose-reply", 1 - lossRoll);
     const proxyResponse = tryInject("status", statusRoll)
-      ? { status: code, body: "try again", reachesServer, retryAfter }
+      ? { status: proxyStatus, body: "try again", reachesServer, retryAfter }
       : tryInject("garbage", garbageRoll)
         ? { status: 200, body: "<html>hello</html>", reachesServer, retryAfter: undefined }
         : undefined;
@@ -80,9 +80,11 @@ export function createNetwork(context: NetworkContext): Network {
       inScripts,
     } = generateFaults();
     return new Promise((resolve, reject) => {
-      const fail = () => reject(request.signal?.reason);
+      const rejectAborted = () => reject(request.signal?.reason);
       // Aborting a request counts as I/O, which advances a Worker's clock.
-      const abort = machine.stands ? () => void time.at(time.nowMs, () => machine.deliver(fail)) : fail;
+      const abort = machine.stands
+        ? () => void time.at(time.nowMs, () => machine.deliver(rejectAborted))
+        : rejectAborted;
       if (request.signal?.aborted) return abort();
       request.signal?.addEventListener("abort", abort, { once: true });
       const settle = (afterMs: number, callback: () => void) =>

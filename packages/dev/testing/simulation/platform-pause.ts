@@ -21,16 +21,24 @@ export function createPause(
   random: Random,
   injector: FaultInjector,
 ): () => Promise<boolean> {
-  const kind = FAULT_BY_PLATFORM[platform];
+  const faultKind = FAULT_BY_PLATFORM[platform];
   let pauseCount = 0;
   return async () => {
-    if (!kind || machine.state !== "running") return false;
-    const [roll, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauseCount}`];
+    if (!faultKind || machine.state !== "running") return false;
+    const [faultRoll, pauseMs, faultId] = [
+      random.between(0, 1),
+      random.magnitude(...PAUSE_MS),
+      `${name}#${++pauseCount}`,
+    ];
     // Pauses are rarer than messages, so use the square root of the per-message rate to raise the chance of a fault.
-    if (roll >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
-    if (kind === "freeze-idle" && ms >= DROP_STREAMS_AFTER_MS)
+    if (
+      faultRoll >= Math.sqrt(injector.rate(faultKind)) ||
+      !injector.inject(faultKind, faultId, name, pauseMs)
+    )
+      return false;
+    if (faultKind === "freeze-idle" && pauseMs >= DROP_STREAMS_AFTER_MS)
       for (const { streams } of networks) streams.drop();
-    await machine.block(ms);
+    await machine.block(pauseMs);
     return true;
   };
 }

@@ -1,7 +1,7 @@
 import type { FaultPlanContext } from "./fault-plan.ts";
 import type { SimulatedServer } from "./server.ts";
 
-export interface Node {
+export interface QuorumNode {
   readonly name: string;
   readonly server: SimulatedServer;
 }
@@ -10,11 +10,11 @@ interface NodeFaultPlanContext extends Omit<FaultPlanContext, "server"> {
   /** How long a restarted node is considered unhealthy. */
   readonly mendMs: number;
   /** In the same order as each client's networks. */
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly QuorumNode[];
 }
 
 /** The order determines the random choices, so add new kinds at the end. */
-const KINDS = [
+const NODE_FAULT_KINDS = [
   "restart",
   "lose-data",
   "failover",
@@ -28,10 +28,10 @@ const KINDS = [
 const MAX_FAULTS_PER_KIND = 4;
 const MAX_DOWN_MS = 40_000;
 const MAX_STALL_MS = 15_000;
-const MAX_LAG_MS = 1000;
+const MAX_REPLICA_LAG_MS = 1000;
 const MAX_DATA_LOSS_DELAY_MS = 5000;
 const ISOLATE_DELAY_MS = 300;
-const MAX_SLOW_MS = 3000;
+const MAX_EXTRA_LATENCY_MS = 3000;
 const CLOCK_STEP_MS = [1000, 20_000] as const;
 
 /**
@@ -40,39 +40,39 @@ const CLOCK_STEP_MS = [1000, 20_000] as const;
  */
 export function planNodeFaults(context: NodeFaultPlanContext): void {
   const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = context;
-  const maxUnhealthy = Math.ceil(nodes.length / 2) - 1;
+  const maxUnhealthyNodes = Math.ceil(nodes.length / 2) - 1;
   const mayExceedMinority = random.chance(0.7);
   // Make a server lose its data at the worst time: when exactly a majority is reachable.
-  const usesWorstCase = mayExceedMinority && kinds.has("isolate-server");
+  const usesWorstCaseLoss = mayExceedMinority && kinds.has("isolate-server");
   const unhealthyUntil = new Map<string, number>();
 
   /**
-   * Pass `makesUnhealthy` if the fault makes the node unhealthy. Once `maxUnhealthy` nodes are unhealthy, such a fault goes to one of
+   * Pass `makesUnhealthy` if the fault makes the node unhealthy. Once `maxUnhealthyNodes` nodes are unhealthy, such a fault goes to one of
    * those nodes, so the majority stays healthy.
    */
-  function chooseNode(nodeRoll: number, durationMs: number, makesUnhealthy: boolean): Node | undefined {
-    const unhealthy = nodes.filter(({ name }) => (unhealthyUntil.get(name) ?? 0) > time.nowMs);
-    const candidates = makesUnhealthy && unhealthy.length >= maxUnhealthy ? unhealthy : nodes;
+  function chooseNode(nodeRoll: number, durationMs: number, makesUnhealthy: boolean): QuorumNode | undefined {
+    const unhealthyNodes = nodes.filter(({ name }) => (unhealthyUntil.get(name) ?? 0) > time.nowMs);
+    const candidates = makesUnhealthy && unhealthyNodes.length >= maxUnhealthyNodes ? unhealthyNodes : nodes;
     const node = candidates[Math.floor(nodeRoll * candidates.length)];
     if (node && makesUnhealthy)
       unhealthyUntil.set(node.name, Math.max(unhealthyUntil.get(node.name) ?? 0, time.nowMs + durationMs));
     return node;
   }
 
-  const partitionNode = (node: Node, forMs: number) => {
-    for (const { networks } of clients.values()) networks[nodes.indexOf(node)]?.partition(forMs);
+  const partitionNode = (node: QuorumNode, durationMs: number) => {
+    for (const { networks } of clients.values()) networks[nodes.indexOf(node)]?.partition(durationMs);
   };
 
-  for (const kind of KINDS) {
+  for (const kind of NODE_FAULT_KINDS) {
     const faultCount = random.whole(1, MAX_FAULTS_PER_KIND);
     for (let i = 0; i < MAX_FAULTS_PER_KIND; i++) {
       const atMs = random.between(0, faultsMs);
       const [nodeRoll, clientRoll] = [random.between(0, 1), random.between(0, 1)];
       const stallMs = random.magnitude(100, MAX_STALL_MS);
       const downMs = random.magnitude(1, MAX_DOWN_MS);
-      const lagMs = random.magnitude(1, MAX_LAG_MS);
-      const slowMs = random.magnitude(20, MAX_SLOW_MS);
-      const stepMs = random.magnitude(...CLOCK_STEP_MS);
+      const replicaLagMs = random.magnitude(1, MAX_REPLICA_LAG_MS);
+      const extraLatencyMs = random.magnitude(20, MAX_EXTRA_LATENCY_MS);
+      const clockStepMs = random.magnitude(...CLOCK_STEP_MS);
       const stepsBackward = random.chance(0.5);
       const coinFlips = nodes.map(() => random.chance(0.5));
       const [dataLossDelayMs, shortDownMs] = [
@@ -81,17 +81,25 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
       ];
       if (i >= faultCount || !kinds.has(kind)) continue;
 
-      const inject = (node: Node | undefined, durationMs: number, apply: (node: Node) => void) => {
+      const injectOnNode = (
+        node: QuorumNode | undefined,
+        durationMs: number,
+        applyFault: (node: QuorumNode) => void,
+      ) => {
         if (node && injector.inject(kind, `!${node.name}.${i + 1}`, undefined, durationMs, node.name))
-          apply(node);
+          applyFault(node);
       };
-      const injectOnRandomNode = (durationMs: number, apply: (node: Node) => void, makesUnhealthy = true) =>
-        inject(chooseNode(nodeRoll, durationMs, makesUnhealthy), durationMs, apply);
+      const injectOnRandomNode = (
+        durationMs: number,
+        applyFault: (node: QuorumNode) => void,
+        makesUnhealthy = true,
+      ) => injectOnNode(chooseNode(nodeRoll, durationMs, makesUnhealthy), durationMs, applyFault);
       const restart = (data: "kept" | "lost") =>
         injectOnRandomNode(downMs + mendMs, ({ server }) => server.restart(downMs, data));
-      const isolate = (node: Node, forMs: number, phase: string) => {
+      const isolate = (node: QuorumNode, durationMs: number, phase: string) => {
         const id = `!${node.name}.${phase}.${kind}.${i + 1}`;
-        if (injector.inject("isolate-server", id, undefined, forMs, node.name)) partitionNode(node, forMs);
+        if (injector.inject("isolate-server", id, undefined, durationMs, node.name))
+          partitionNode(node, durationMs);
       };
       /**
        * Makes one server lose its data at the worst time:
@@ -103,33 +111,35 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
         const node = chooseNode(nodeRoll, dataLossDelayMs + shortDownMs + mendMs, true);
         if (!node) return;
         const nodeIndex = nodes.indexOf(node);
-        const others = [...nodes.slice(nodeIndex + 1), ...nodes.slice(0, nodeIndex)];
-        const votesAfterMs = dataLossDelayMs + shortDownMs + mendMs;
-        for (const other of others.slice(0, maxUnhealthy))
-          isolate(other, coinFlips[0] ? votesAfterMs : dataLossDelayMs, "before");
+        const otherNodes = [...nodes.slice(nodeIndex + 1), ...nodes.slice(0, nodeIndex)];
+        const votingResumesAfterMs = dataLossDelayMs + shortDownMs + mendMs;
+        for (const otherNode of otherNodes.slice(0, maxUnhealthyNodes))
+          isolate(otherNode, coinFlips[0] ? votingResumesAfterMs : dataLossDelayMs, "before");
         time.at(time.nowMs + dataLossDelayMs * 0.9, () => node.server.copy());
         time.at(time.nowMs + dataLossDelayMs, () =>
-          inject(node, shortDownMs + mendMs, ({ server }) =>
+          injectOnNode(node, shortDownMs + mendMs, ({ server }) =>
             server.restart(shortDownMs, kind === "failover" ? "as copied" : "lost"),
           ),
         );
-        time.at(time.nowMs + votesAfterMs + ISOLATE_DELAY_MS, () => {
-          for (const other of others.slice(maxUnhealthy)) isolate(other, stallMs, "after");
+        time.at(time.nowMs + votingResumesAfterMs + ISOLATE_DELAY_MS, () => {
+          for (const otherNode of otherNodes.slice(maxUnhealthyNodes)) isolate(otherNode, stallMs, "after");
         });
       };
-      const faultActions: Record<(typeof KINDS)[number], () => void> = {
+      const faultActions: Record<(typeof NODE_FAULT_KINDS)[number], () => void> = {
         restart: () => restart("kept"),
-        "lose-data": () => (usesWorstCase ? planWorstCaseDataLoss() : restart("lost")),
+        "lose-data": () => (usesWorstCaseLoss ? planWorstCaseDataLoss() : restart("lost")),
         failover() {
-          if (usesWorstCase) return planWorstCaseDataLoss();
-          const node = chooseNode(nodeRoll, lagMs + downMs + mendMs, true);
+          if (usesWorstCaseLoss) return planWorstCaseDataLoss();
+          const node = chooseNode(nodeRoll, replicaLagMs + downMs + mendMs, true);
           node?.server.copy();
-          time.at(time.nowMs + lagMs, () =>
-            inject(node, downMs + mendMs, ({ server }) => server.restart(downMs, "as copied")),
+          time.at(time.nowMs + replicaLagMs, () =>
+            injectOnNode(node, downMs + mendMs, ({ server }) => server.restart(downMs, "as copied")),
           );
         },
         "step-server-clock": () =>
-          injectOnRandomNode(mendMs, ({ server }) => server.stepClock(stepsBackward ? -stepMs : stepMs)),
+          injectOnRandomNode(mendMs, ({ server }) =>
+            server.stepClock(stepsBackward ? -clockStepMs : clockStepMs),
+          ),
         "out-of-memory": () =>
           injectOnRandomNode(downMs, ({ server }) => server.fillMemory(downMs), !mayExceedMinority),
         "flush-scripts": () =>
@@ -137,7 +147,11 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
         "pause-server": () =>
           injectOnRandomNode(stallMs, ({ server }) => server.pause(stallMs), !mayExceedMinority),
         "slow-server": () =>
-          injectOnRandomNode(stallMs, ({ server }) => server.slowDown(slowMs, stallMs), !mayExceedMinority),
+          injectOnRandomNode(
+            stallMs,
+            ({ server }) => server.slowDown(extraLatencyMs, stallMs),
+            !mayExceedMinority,
+          ),
         "isolate-server": () =>
           injectOnRandomNode(
             stallMs,

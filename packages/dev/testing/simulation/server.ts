@@ -5,12 +5,12 @@ import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import type { BufferedRequest } from "../fetch-request.ts";
-import { type CarriedOut, createCarryOut } from "./deprecated.ts";
+import { createCarryOut, type ThenableResponse } from "./deprecated.ts";
 import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export const EPOCH_MS: number = Date.UTC(2026, 0, 1);
-const ORIGIN = /^\w+:\/\/[^/?#]+/;
+const ORIGIN_PATTERN = /^\w+:\/\/[^/?#]+/;
 
 /**
  * An in-process serverless Redis with fault injection. Runs the gateway's REST protocol on real Valkey, without
@@ -28,7 +28,7 @@ export interface SimulatedServer {
    * result, because it's `undefined` while the server is down.
    * @param stopAfter - Stops scripts after this many commands. If it's a function, this behaves like `execute`.
    */
-  carryOut(request: BufferedRequest, stopAfter?: number | FindScriptFault): CarriedOut;
+  carryOut(request: BufferedRequest, stopAfter?: number | FindScriptFault): ThenableResponse;
   /** Stops the next matching script after `after` commands. */
   stopNext(after: number, fits: (command: readonly string[]) => boolean): PlannedStop;
   /**
@@ -103,15 +103,15 @@ interface KeySnapshot {
   readonly expiresAt: string;
 }
 
-let serverFacts: ReturnType<typeof readServerInfo> | undefined;
+let serverInfoPromise: ReturnType<typeof readServerInfo> | undefined;
 
 /** @param clock default: the true time. */
 export async function startServer(
   time: Pick<VirtualTime, "nowMs" | "at" | "entered">,
   { skewMs, rate }: ServerClock = { skewMs: 0, rate: 1 },
 ): Promise<SimulatedServer> {
-  let offsetMs = EPOCH_MS + skewMs;
-  const wallMs = () => offsetMs + time.nowMs * rate;
+  let clockOffsetMs = EPOCH_MS + skewMs;
+  const wallMs = () => clockOffsetMs + time.nowMs * rate;
   const valkey = await bootValkey(wallMs);
   const mainConnection = valkey.connect();
   // Run the server's periodic tasks less often. Simulated time jumps from one event to the next, and the tasks don't
@@ -119,8 +119,8 @@ export async function startServer(
   mainConnection.call("CONFIG", "SET", "hz", "1");
   const subscribers = createSubscribers(valkey);
   const engine = createEngine(mainConnection, subscribers);
-  serverFacts ??= readServerInfo(engine);
-  const executor = new Executor(engine, await serverFacts, { faults: true, strictKeyLocking: false });
+  serverInfoPromise ??= readServerInfo(engine);
+  const executor = new Executor(engine, await serverInfoPromise, { faults: true, strictKeyLocking: false });
   const commandListeners: { readonly listener: CommandListener; readonly look: Look }[] = [];
   const deliveredRequests = new WeakSet<BufferedRequest>();
   let downUntil = 0;
@@ -175,7 +175,7 @@ export async function startServer(
     };
 
   const carryOut = createCarryOut({
-    table: (await serverFacts).commands,
+    table: (await serverInfoPromise).commands,
     time,
     isDown: () => time.nowMs < downUntil,
     withPlannedStops,
@@ -198,7 +198,7 @@ export async function startServer(
       if (time.nowMs < downUntil) return undefined;
       const findFault = withPlannedStops(findScriptFault);
       try {
-        const target = readTarget(url.replace(ORIGIN, ""));
+        const target = readTarget(url.replace(ORIGIN_PATTERN, ""));
         const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
         let outcome: Reply[] | Error = [];
         if (kind === "transaction") outcome = await executor.transaction(commands, "full", findFault);
@@ -244,7 +244,7 @@ export async function startServer(
     },
     copy,
     stepClock(ms) {
-      offsetMs += ms;
+      clockOffsetMs += ms;
     },
     fillMemory(forMs) {
       memoryFullUntil = Math.max(memoryFullUntil, time.nowMs + forMs);
@@ -304,7 +304,7 @@ function createSubscribers(valkey: Valkey) {
     /** Call this after each command. */
     deliver() {
       for (const { connection, onMessage } of [...subscriberSet])
-        for (const message of connection.pushed())
+        for (const message of connection.takePushedMessages())
           if (Array.isArray(message) && message[0] === "message") onMessage(String(message[2]));
     },
     cut() {

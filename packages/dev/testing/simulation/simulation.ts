@@ -5,7 +5,7 @@ import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from 
 import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
 import { createPause, type Platform } from "./platform-pause.ts";
-import { type Node, planNodeFaults } from "./quorum-fault-plan.ts";
+import { planNodeFaults, type QuorumNode } from "./quorum-fault-plan.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
@@ -102,7 +102,7 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
   const nodes = nodesOptions
     ? await startNodes(time, seed, nodesOptions)
     : [{ name: "redis", server: await startServer(time) }];
-  const { server } = nodes[0] as Node;
+  const { server } = nodes[0] as QuorumNode;
   const faultRates = chooseFaultRates(
     createRandom(seed, "mix"),
     faults,
@@ -141,8 +141,8 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
         maxDrift,
         platform === "worker",
       );
-      const networks = nodes.map(({ name: node, server }) => {
-        const link = nodesOptions ? `${name}>${node}` : name;
+      const networks = nodes.map(({ name: nodeName, server }) => {
+        const link = nodesOptions ? `${name}>${nodeName}` : name;
         const random = createRandom(seed, `network ${link}`);
         const scriptStopRandom = createRandom(seed, `stops ${link}`);
         return createNetwork({
@@ -186,7 +186,7 @@ async function startNodes(
   time: VirtualTime,
   seed: number,
   { count, sameRate }: NodesOptions,
-): Promise<Node[]> {
+): Promise<QuorumNode[]> {
   const names = Array.from({ length: count }, (_, i) => `redis-${i + 1}`);
   return Promise.all(
     names.map(async (name) => {
@@ -221,11 +221,11 @@ function chooseFaultRates(
   random: Random,
   faults: readonly FaultKind[],
   rareFaults: ReadonlySet<FaultKind>,
-  useAll: boolean,
+  useAllFaults: boolean,
 ): Map<FaultKind, number> {
   const candidates = FAULT_KINDS.map((kind) => ({
     kind,
-    taken: random.chance(rareFaults.has(kind) ? 0.15 : 0.5) || useAll,
+    taken: random.chance(rareFaults.has(kind) ? 0.15 : 0.5) || useAllFaults,
     rate: random.magnitude(...FAULT_RATE_RANGE),
   }));
   return new Map(

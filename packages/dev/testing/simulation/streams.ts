@@ -19,7 +19,7 @@ export interface NetworkContext {
   readonly near: boolean;
 }
 
-export interface Streams {
+export interface EventStreams {
   open(channel: string, signal: AbortSignal | null): Promise<Response>;
   /** Breaks the open streams; the client sees an error. */
   cut(): void;
@@ -51,7 +51,7 @@ export function openEventStream(channel: string, onCancel: () => void = () => {}
   return { response, line, fail: (error) => streamController?.error(error) };
 }
 
-interface Link {
+interface NetworkLink {
   reachable(): boolean;
   oneWayMs(): number;
 }
@@ -60,29 +60,29 @@ const MAX_REPEAT_DELAY_MS = 3000;
 /** How long the server takes to detect a client disconnect. */
 const DISCONNECT_DETECTION_MS = 30;
 
-export function createStreams(context: NetworkContext, link: Link): Streams {
+export function createStreams(context: NetworkContext, link: NetworkLink): EventStreams {
   const { client, link: linkName, machine, server, time, random, injector } = context;
-  const streams = new Set<Omit<Streams, "open">>();
+  const streams = new Set<Omit<EventStreams, "open">>();
   let wakeUpCount = 0;
   let unnoticedDisconnects = 0;
 
   function open(channel: string, signal: AbortSignal | null): Promise<Response> {
     return new Promise((resolve, reject) => {
       let eventStream: EventStream | undefined;
-      let stalled = false;
+      let isStalled = false;
       let unsubscribe: (() => void) | undefined;
       /**
        * The arrival time of the most recently sent data. Data sent later can't arrive earlier, because a connection
        * preserves order.
        */
-      let lastArrival = 0;
+      let lastArrivalMs = 0;
       const deliverAfter = (afterMs: number, callback: () => void) => {
-        lastArrival = Math.max(lastArrival, time.nowMs + afterMs);
-        time.at(lastArrival, () => {
-          if (link.reachable() && !stalled) machine.deliver(callback);
+        lastArrivalMs = Math.max(lastArrivalMs, time.nowMs + afterMs);
+        time.at(lastArrivalMs, () => {
+          if (link.reachable() && !isStalled) machine.deliver(callback);
         });
       };
-      const end = (error: unknown) => {
+      const endStream = (error: unknown) => {
         signal?.removeEventListener("abort", abort);
         streams.delete(stream);
         drop();
@@ -92,7 +92,7 @@ export function createStreams(context: NetworkContext, link: Link): Streams {
         } catch {}
         eventStream = undefined;
       };
-      const abort = () => end(signal?.reason);
+      const abort = () => endStream(signal?.reason);
       const drop = () => void time.at(time.nowMs + DISCONNECT_DETECTION_MS, () => unsubscribe?.());
       const stream = {
         cut: () => {
@@ -102,17 +102,17 @@ export function createStreams(context: NetworkContext, link: Link): Streams {
             !link.reachable() &&
             injector.inject("stall-stream", `${linkName}#${++unnoticedDisconnects}`, client)
           )
-            stalled = true;
+            isStalled = true;
           else {
-            lastArrival = Math.max(lastArrival, time.nowMs);
-            time.at(lastArrival, () => machine.deliver(() => end(new TypeError("terminated"))));
+            lastArrivalMs = Math.max(lastArrivalMs, time.nowMs);
+            time.at(lastArrivalMs, () => machine.deliver(() => endStream(new TypeError("terminated"))));
           }
         },
         stall: () => {
-          stalled = true;
+          isStalled = true;
         },
         drop: () => {
-          stalled = true;
+          isStalled = true;
           drop();
         },
       };
@@ -128,7 +128,8 @@ export function createStreams(context: NetworkContext, link: Link): Streams {
           (message) => deliverWakeUp(`message,${channel},${message}`, writeLine, deliverAfter),
           stream.cut,
         );
-        if (!unsubscribe) return deliverAfter(link.oneWayMs(), () => end(new TypeError("fetch failed")));
+        if (!unsubscribe)
+          return deliverAfter(link.oneWayMs(), () => endStream(new TypeError("fetch failed")));
         deliverAfter(link.oneWayMs(), () => {
           if (signal?.aborted) return;
           eventStream = openEventStream(channel);
@@ -147,8 +148,9 @@ export function createStreams(context: NetworkContext, link: Link): Streams {
     const [lossRoll, repeatRoll] = [random.between(0, 1), random.between(0, 1)];
     const repeatDelayMs = random.magnitude(1, MAX_REPEAT_DELAY_MS);
     const latencyMs = link.oneWayMs();
-    const lost = lossRoll < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
-    if (!lost) deliverAfter(latencyMs, () => writeLine(data));
+    const isWakeUpLost =
+      lossRoll < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
+    if (!isWakeUpLost) deliverAfter(latencyMs, () => writeLine(data));
     if (repeatRoll < injector.rate("repeat-wake-up") && injector.inject("repeat-wake-up", id, client))
       time.at(time.nowMs + repeatDelayMs, () => deliverAfter(latencyMs, () => writeLine(data)));
   }

@@ -1,14 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { WASI } from "node:wasi";
-import { type Argument, encodeCommands, ReplyReader } from "../../gateway/engine/resp.ts";
+import { type CommandArgument, encodeCommands, ReplyReader } from "../../gateway/engine/resp.ts";
 import { type Reply, toPlainValue } from "../../gateway/reply.ts";
 import { findValkeyWasm } from "../node/valkey-wasm.ts";
 
 const READABLE = 1;
 const WRITABLE = 2;
 const FIRST_DESCRIPTOR = 4096;
-const MAX_PASSES = 100;
+const MAX_EVENT_LOOP_PASSES = 100;
 const RUN_ID_LENGTH = 40;
 
 /** A real Valkey server running in process, with a simulated clock and no sockets. */
@@ -23,12 +23,12 @@ export type ServerReply = string | number | null | Error | Buffer | readonly Ser
 
 export interface ValkeyConnection {
   /** Any messages the command publishes are then available on other connections. */
-  call(...args: readonly Argument[]): ServerReply;
+  call(...args: readonly CommandArgument[]): ServerReply;
   /** Runs multiple commands without interleaving. Barely slower than a single command. */
-  calls(commands: readonly (readonly Argument[])[]): ServerReply[];
-  send(args: readonly Argument[]): Reply;
+  calls(commands: readonly (readonly CommandArgument[])[]): ServerReply[];
+  send(args: readonly CommandArgument[]): Reply;
   /** Returns the messages published to this connection since the last call. */
-  pushed(): ServerReply[];
+  takePushedMessages(): ServerReply[];
   close(): void;
 }
 
@@ -63,7 +63,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
     return memoryView;
   };
 
-  const readiness = (descriptor: number, interestMask: number): number => {
+  const getReadyMask = (descriptor: number, interestMask: number): number => {
     if (descriptor === listenerDescriptor) return pendingAccepts.length > 0 ? interestMask & READABLE : 0;
     const socket = sockets.get(descriptor);
     if (!socket) return 0;
@@ -71,7 +71,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       (socket.input.length > 0 || socket.closed ? interestMask & READABLE : 0) | (interestMask & WRITABLE)
     );
   };
-  const host = {
+  const hostImports = {
     socket: () => nextDescriptor++,
     listen: (descriptor: number) => {
       listenerDescriptor = descriptor;
@@ -83,10 +83,10 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       if (!socket) return -1;
       const chunk = socket.input.shift();
       if (!chunk) return socket.closed ? 0 : -1;
-      const count = Math.min(length, chunk.length);
-      chunk.copy(memory(), destPointer, 0, count);
-      if (count < chunk.length) socket.input.unshift(chunk.subarray(count));
-      return count;
+      const bytesRead = Math.min(length, chunk.length);
+      chunk.copy(memory(), destPointer, 0, bytesRead);
+      if (bytesRead < chunk.length) socket.input.unshift(chunk.subarray(bytesRead));
+      return bytesRead;
     },
     write(descriptor: number, sourcePointer: number, length: number) {
       const socket = sockets.get(descriptor);
@@ -95,25 +95,30 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       return length;
     },
     close: (descriptor: number) => void sockets.delete(descriptor),
-    poll(interestPointer: number, count: number, firedPointer: number, maxEvents: number) {
+    poll(interestPointer: number, interestCount: number, firedPointer: number, maxEvents: number) {
       const bytes = memory();
       let readyCount = 0;
-      for (let i = 0; i < count && readyCount < maxEvents; i++) {
+      for (let i = 0; i < interestCount && readyCount < maxEvents; i++) {
         const descriptor = bytes.readInt32LE(interestPointer + i * 8);
-        const mask = readiness(descriptor, bytes.readInt32LE(interestPointer + i * 8 + 4));
-        if (mask === 0) continue;
+        const readyMask = getReadyMask(descriptor, bytes.readInt32LE(interestPointer + i * 8 + 4));
+        if (readyMask === 0) continue;
         bytes.writeInt32LE(descriptor, firedPointer + readyCount * 8);
-        bytes.writeInt32LE(mask, firedPointer + readyCount * 8 + 4);
+        bytes.writeInt32LE(readyMask, firedPointer + readyCount * 8 + 4);
         readyCount++;
       }
       return readyCount;
     },
   };
   /** Discards the server's log and reports that all of it was written. */
-  const fd_write = (_descriptor: number, iovecsPointer: number, count: number, writtenPointer: number) => {
+  const fd_write = (
+    _descriptor: number,
+    iovecsPointer: number,
+    iovecCount: number,
+    writtenPointer: number,
+  ) => {
     const bytes = memory();
     let length = 0;
-    for (let i = 0; i < count; i++) length += bytes.readUInt32LE(iovecsPointer + i * 8 + 4);
+    for (let i = 0; i < iovecCount; i++) length += bytes.readUInt32LE(iovecsPointer + i * 8 + 4);
     bytes.writeUInt32LE(length, writtenPointer);
     return 0;
   };
@@ -124,18 +129,18 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
 
   const instance = await WebAssembly.instantiate(module, {
     wasi_snapshot_preview1: { ...(wasi.wasiImport as object), clock_time_get, fd_write },
-    host,
+    host: hostImports,
     // Lua errors use the platform's exceptions.
     env: { __c_longjmp: new WebAssembly.Tag({ parameters: ["i32"] }) },
   } as unknown as WebAssembly.Imports);
   exports = instance.exports;
   wasi.initialize(instance);
   (exports.rk_boot as (standalone: number) => void)(1);
-  const step = exports.rk_step as () => void;
+  const stepEventLoop = exports.rk_step as () => void;
 
   let restartCount = 0;
   let runIdOffset: number | undefined;
-  function runId(): string {
+  function readRunId(): string {
     const connection = connect();
     const [, id] = /^run_id:(\w+)/m.exec(String(connection.call("INFO", "server"))) ?? [];
     connection.close();
@@ -146,7 +151,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   return {
     connect,
     renewRunId() {
-      const oldRunId = runId();
+      const oldRunId = readRunId();
       const newRunId = String(++restartCount).padStart(RUN_ID_LENGTH, "0");
       // Overwrite the run ID in the server's memory. Copies also appear in buffers and on the stack, so try each match
       // until INFO reports the new ID.
@@ -154,7 +159,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
         if (offset < 0) throw new Error("the server's run id was not found in its memory");
         memory().write(newRunId, offset, "latin1");
         runIdOffset = offset;
-        if (runId() === newRunId) return;
+        if (readRunId() === newRunId) return;
         memory().write(oldRunId, offset, "latin1");
         offset = memory().indexOf(oldRunId, offset + 1, "latin1");
       }
@@ -166,36 +171,37 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
     const socket: Socket = { input: [], output: [], closed: false };
     sockets.set(descriptor, socket);
     pendingAccepts.push(descriptor);
-    step();
+    stepEventLoop();
     const replies: Reply[] = [];
     const reader = new ReplyReader((reply) => void replies.push(reply));
     const drainReplies = (): Reply[] => {
       for (const chunk of socket.output.splice(0)) reader.read(chunk);
       return replies.splice(0);
     };
-    const send = (commands: readonly (readonly Argument[])[]): Reply[] => {
+    const send = (commands: readonly (readonly CommandArgument[])[]): Reply[] => {
       if (commands.length === 0) return [];
       // Sent as one chunk, since the server reads one chunk per pass.
       socket.input.push(encodeCommands(commands));
       // The server's first pass runs the commands. Its second pass writes the replies and published messages.
-      step();
-      const received: Reply[] = [];
-      for (let pass = 0; pass < MAX_PASSES; pass++) {
-        step();
-        received.push(...drainReplies());
-        if (received.length === commands.length) return received;
+      stepEventLoop();
+      const receivedReplies: Reply[] = [];
+      for (let pass = 0; pass < MAX_EVENT_LOOP_PASSES; pass++) {
+        stepEventLoop();
+        receivedReplies.push(...drainReplies());
+        if (receivedReplies.length === commands.length) return receivedReplies;
       }
-      throw new Error(`no reply to ${commands[received.length]?.[0]}`);
+      throw new Error(`no reply to ${commands[receivedReplies.length]?.[0]}`);
     };
-    const toPlainValues = (received: readonly Reply[]) => received.map(toPlainValue) as ServerReply[];
+    const toPlainValues = (receivedReplies: readonly Reply[]) =>
+      receivedReplies.map(toPlainValue) as ServerReply[];
     return {
       call: (...args) => toPlainValues(send([args]))[0] as ServerReply,
       calls: (commands) => toPlainValues(send(commands)),
       send: (args) => send([args])[0] as Reply,
-      pushed: () => toPlainValues(drainReplies()),
+      takePushedMessages: () => toPlainValues(drainReplies()),
       close() {
         socket.closed = true;
-        step();
+        stepEventLoop();
       },
     };
   }

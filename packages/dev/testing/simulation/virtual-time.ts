@@ -58,9 +58,9 @@ export function createVirtualTime(): VirtualTime {
   return time;
 
   /** Runs events until promises need to settle. Returns false when finished. */
-  function runEvents(done: () => boolean): boolean {
+  function runEvents(isDone: () => boolean): boolean {
     hasPendingPromises = false;
-    while (!done() && timeline.next()) if (hasPendingPromises) return true;
+    while (!isDone() && timeline.next()) if (hasPendingPromises) return true;
     return false;
   }
 }

@@ -39,12 +39,20 @@ export function cronCommands(client: Client): CronCommands {
     subscribe,
     begin(request, options) {
       const send = (body: BeginAsk) =>
-        transport.call({ path: "v1/tasks/begin", body }, options, readState<BeginReply>(BEGIN_STATES));
+        transport.call(
+          { path: "v1/tasks/begin", body },
+          options,
+          createStateReader<BeginReply>(BEGIN_STATES),
+        );
       return beginWithFallback(request, send);
     },
     async finish(request, options) {
       const send = (body: FinishAsk) =>
-        transport.call({ path: "v1/tasks/finish", body }, options, readState<FinishReply>(FINISH_STATES));
+        transport.call(
+          { path: "v1/tasks/finish", body },
+          options,
+          createStateReader<FinishReply>(FINISH_STATES),
+        );
       // The caller handles this error by reporting success without the result.
       if (request.result !== null && !fitsInRequest(request))
         throw new HoldfastError("refused", "the result is too large for a request to the lock service.", {
@@ -102,9 +110,11 @@ const FINISH_STATES: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "s
 /**
  * Accepts only known states, so the job doesn't run if a newer service returns a state that this client doesn't know.
  */
-function readState<Reply extends { readonly state: string }>(states: ReadonlySet<Reply["state"]>) {
+function createStateReader<Reply extends { readonly state: string }>(
+  knownStates: ReadonlySet<Reply["state"]>,
+) {
   return (response: ServiceResponse): Reply | undefined =>
-    states.has(response.body.state as Reply["state"]) ? readTimestampedBody(response) : undefined;
+    knownStates.has(response.body.state as Reply["state"]) ? readTimestampedBody(response) : undefined;
 }
 
 /** Returns the body if it has a valid timestamp. A proxy's response might not. */

@@ -49,7 +49,7 @@ export function whenIdle(
   };
   const isIdle = () => elapsedMs(clock, lastActiveAt) >= idleMs;
 
-  async function check(): Promise<void> {
+  async function checkIdle(): Promise<void> {
     if (countsAsActive?.()) onActivity();
     const idleSince = isIdle() && lastActiveAt;
     if (idleSince) await raceTimeout(clock, MAX_SAVE_MS, runAndReportErrors(save), undefined);
@@ -57,7 +57,7 @@ export function whenIdle(
     if (idleSince === lastActiveAt) {
       stop();
       release();
-    } else timer = clock.setTimeout(check, CHECK_INTERVAL_MS);
+    } else timer = clock.setTimeout(checkIdle, CHECK_INTERVAL_MS);
   }
 
   function stop(): void {
@@ -68,7 +68,7 @@ export function whenIdle(
 
   for (const type of ACTIVITY_EVENTS)
     globalThis.addEventListener?.(type, onActivity, { capture: true, passive: true });
-  timer = clock.setTimeout(check, CHECK_INTERVAL_MS);
+  timer = clock.setTimeout(checkIdle, CHECK_INTERVAL_MS);
   return stop;
 }
 

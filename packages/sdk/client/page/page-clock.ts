@@ -9,7 +9,7 @@ export const pageClock: Clock = {
   wall: () => systemClock.wall(),
   randomBytes: (length) => systemClock.randomBytes(length),
   setTimeout: (fn, ms) => (pageWorker().isRunning ? workerTimer(fn, ms) : nativeTimer(fn, ms)),
-  clearTimeout: (cancel) => (cancel as (() => void) | undefined)?.(),
+  clearTimeout: (cancelTimer) => (cancelTimer as (() => void) | undefined)?.(),
 };
 
 function nativeTimer(fn: () => void, ms: number): () => void {
@@ -24,13 +24,13 @@ function nativeTimer(fn: () => void, ms: number): () => void {
  */
 function workerTimer(fn: () => void, ms: number): () => void {
   const fire = () => {
-    cancel();
+    cancelTimer();
     fn();
   };
-  let cancel = pageWorker().schedule({ afterMs: ms }, ({ postedAt }) => {
+  let cancelTimer = pageWorker().schedule({ afterMs: ms }, ({ postedAt }) => {
     if (Date.now() - postedAt < BLOCKED_THRESHOLD_MS) return fire();
-    cancel();
-    cancel = pageWorker().schedule({ afterMs: 0 }, fire);
+    cancelTimer();
+    cancelTimer = pageWorker().schedule({ afterMs: 0 }, fire);
   });
-  return () => cancel();
+  return () => cancelTimer();
 }

@@ -14,14 +14,14 @@ export interface PageListener {
  * Later listeners still run, so a second listener retries if the first didn't finish.
  */
 export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void {
-  let hasFinished = false;
+  let hasHandledHide = false;
   const primaryListener = (event: PageTransitionEvent) => {
     onHide(event);
-    hasFinished = true;
+    hasHandledHide = true;
   };
   const backupListener = (event: PageTransitionEvent) => {
-    if (!hasFinished) onHide(event);
-    hasFinished = false;
+    if (!hasHandledHide) onHide(event);
+    hasHandledHide = false;
   };
   addEventListener("pagehide", primaryListener);
   addEventListener("pagehide", backupListener);

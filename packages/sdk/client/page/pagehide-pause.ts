@@ -16,44 +16,44 @@ const MAX_PAUSE_MS = 3000;
  * Uses native timers, which stop while the page is frozen.
  */
 export class PagehidePause {
-  #ended: Promise<true> | undefined;
+  #endPromise: Promise<true> | undefined;
   #resolve = (_: true) => {};
   #timer: unknown;
 
   get isActive(): boolean {
-    return this.#ended !== undefined;
+    return this.#endPromise !== undefined;
   }
 
   begin(): void {
     systemClock.clearTimeout(this.#timer);
     this.#timer = backgroundTimer(systemClock, () => this.end(), MAX_PAUSE_MS);
-    this.#ended ??= new Promise((resolve) => {
+    this.#endPromise ??= new Promise((resolve) => {
       this.#resolve = resolve;
     });
   }
 
   end(): void {
     systemClock.clearTimeout(this.#timer);
-    this.#ended = undefined;
+    this.#endPromise = undefined;
     this.#resolve(true);
   }
 
   /**
    * Waits for the absence to end, within the request's time limits.
    *
-   * @param willWait - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
+   * @param waitsForLock - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
    * this wait. Otherwise, only `budgetMs` does.
    * @throws HoldfastError `unavailable` on timeout, `invalid-argument` in a removed frame, or the signal's abort
    * reason.
    */
-  async wait(options: RunOptions, willWait: boolean): Promise<void> {
+  async wait(options: RunOptions, waitsForLock: boolean): Promise<void> {
     // Another page can still call the client of a removed frame. That frame's timers never fire, so throw instead of
     // waiting forever.
     if (globalThis.document?.defaultView === null)
       throw invalid("this client's frame was removed. Create a client in the calling page.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
-    const limitMs = willWait ? Math.min(patienceMs, budgetMs) : budgetMs;
-    if (!(await raceTimeout(systemClock, limitMs, this.#ended, signal)))
+    const limitMs = waitsForLock ? Math.min(patienceMs, budgetMs) : budgetMs;
+    if (!(await raceTimeout(systemClock, limitMs, this.#endPromise, signal)))
       throw new HoldfastError("unavailable", "the user left the page, so the lock wasn't requested.");
   }
 }

@@ -2,13 +2,13 @@
 // stream slots to leave connections free for renewals and app requests. A tab without a slot polls.
 
 /** Hidden tabs can only use the first slot, leaving the rest for visible tabs. */
-const SLOTS = [0, 1, 2];
+const CONNECTION_SLOTS = [0, 1, 2];
 
 /** True in a browser, unless the service is known to use HTTP/2 or HTTP/3. */
-function needsSlot(url: string): boolean {
+function needsConnectionSlot(url: string): boolean {
   if (globalThis.isSecureContext === undefined) return false;
-  const requests = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
-  return !requests.some(
+  const resourceTimings = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
+  return !resourceTimings.some(
     ({ name, nextHopProtocol }) => name.startsWith(url) && /^h[23]/.test(nextHopProtocol),
   );
 }
@@ -34,14 +34,14 @@ const isHidden = () => globalThis.document?.visibilityState === "hidden";
  */
 export async function withStreamSlot(
   url: string,
-  stream: () => Promise<void>,
+  runStream: () => Promise<void>,
   stopStream: () => void,
 ): Promise<void> {
-  if (!needsSlot(url)) return stream();
+  if (!needsConnectionSlot(url)) return runStream();
   // Adding the same listener again has no effect.
   for (const type of ["pagehide", "pageshow"]) addEventListener(type, recordPageTransition, true);
   const { origin } = new URL(url);
-  for (const slot of isHidden() ? SLOTS.slice(0, 1) : [...SLOTS].reverse()) {
+  for (const slot of isHidden() ? CONNECTION_SLOTS.slice(0, 1) : [...CONNECTION_SLOTS].reverse()) {
     // Don't request a lock after `pagehide`. Its callback would run in the back/forward cache, and Chromium would
     // discard the page.
     if (hasLeftPage) return;
@@ -51,7 +51,7 @@ export async function withStreamSlot(
     const runWithLock = async (lock: Lock | null) => {
       if (!lock || (slot > 0 && isHidden())) return false;
       addEventListener("visibilitychange", onVisibilityChange);
-      await stream().finally(() => removeEventListener("visibilitychange", onVisibilityChange));
+      await runStream().finally(() => removeEventListener("visibilitychange", onVisibilityChange));
       return true;
     };
     if (

@@ -1,7 +1,7 @@
 import { instant, msUntil, sleep } from "../../core/clock.ts";
 import type { LeaseState } from "../../core/lease/lease-state.ts";
-import { extensions } from "../transport/requests.ts";
-import { readRemaining } from "../transport/responses.ts";
+import { extendCalls } from "../transport/requests.ts";
+import { readRemainingMs } from "../transport/responses.ts";
 import type { Transport } from "../transport/transport.ts";
 import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./page-worker.ts";
@@ -12,7 +12,7 @@ const HEARTBEAT_MS = 1000;
 const HEARTBEAT_TIMEOUT_MS = 2000;
 /** The worker stops renewing after this long, because a page that's still blocked may be permanently hung. */
 const MAX_WORKER_RENEWAL_MS = 600_000;
-const TRIES_PER_LEASE = 6;
+const RENEWAL_TRIES_PER_TTL = 6;
 
 /** The first events to fire after a page freeze or system sleep. */
 const RESUME_EVENTS = ["resume", "visibilitychange", "keydown", "pointerdown"];
@@ -54,20 +54,20 @@ export function createWorkerRenewal(transport: Transport): WorkerRenewal {
  */
 function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
-  const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
-  const [first, ...extraBatches] = extensions(rows);
-  const request = first && transport.prepare(first.call);
+  const extendRows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
+  const [firstBatch, ...extraBatches] = extendCalls(extendRows);
+  const request = firstBatch && transport.prepare(firstBatch.call);
   if (!request || extraBatches.length > 0 || !lease.isConfirmed) return () => {};
 
   const scheduledAt = instant(pageClock);
-  const holdLeftMs = lease.maxHold ? msUntil(pageClock, lease.maxHold.deadline) : Number.POSITIVE_INFINITY;
+  const maxHoldLeftMs = lease.maxHold ? msUntil(pageClock, lease.maxHold.deadline) : Number.POSITIVE_INFINITY;
   const afterMs = Math.max(lease.leftMs() - ttlMs / 2, HEARTBEAT_TIMEOUT_MS);
-  const forMs = Math.min(holdLeftMs - ttlMs, MAX_WORKER_RENEWAL_MS);
-  const repeat = { ...request, everyMs: Math.max(ttlMs / TRIES_PER_LEASE, HEARTBEAT_MS), forMs };
+  const forMs = Math.min(maxHoldLeftMs - ttlMs, MAX_WORKER_RENEWAL_MS);
+  const repeat = { ...request, everyMs: Math.max(ttlMs / RENEWAL_TRIES_PER_TTL, HEARTBEAT_MS), forMs };
   return pageWorker().schedule({ afterMs, repeat }, ({ sentAfterMs = 0, body = {} }) => {
-    const remaining = readRemaining({ status: 200, body }, rows.length);
-    if (!remaining) return;
-    const remainingMs = Math.min(...remaining);
+    const remainingMsList = readRemainingMs({ status: 200, body }, extendRows.length);
+    if (!remainingMsList) return;
+    const remainingMs = Math.min(...remainingMsList);
     // Estimate when the worker sent the renewal. The worker received the order after `scheduledAt`, so the estimate is
     // never later than the actual send time.
     const sentAt = { now: scheduledAt.now + sentAfterMs, wall: scheduledAt.wall + sentAfterMs };
@@ -82,14 +82,14 @@ function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
  * page's own event listeners run.
  */
 function checkExpiryOnResume(lease: LeaseState): void {
-  const check = ({ type }: Event) => {
+  const checkExpiry = ({ type }: Event) => {
     // Skip the check when the user leaves the tab. Leaving dismisses any open dialog. The worker may have renewed the
     // lease during that dialog, and the page may not have received those renewals yet.
     const isLeaving = type === "visibilitychange" && document.visibilityState === "hidden";
     if (!isLeaving) lease.expireIfDue();
   };
-  for (const type of RESUME_EVENTS) addEventListener(type, check, true);
+  for (const type of RESUME_EVENTS) addEventListener(type, checkExpiry, true);
   lease.onEnd(() => {
-    for (const type of RESUME_EVENTS) removeEventListener(type, check, true);
+    for (const type of RESUME_EVENTS) removeEventListener(type, checkExpiry, true);
   });
 }

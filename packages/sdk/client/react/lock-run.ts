@@ -12,7 +12,7 @@ import { isHeldLease } from "../../core/lease/held-lease.ts";
 import type { QueuePosition } from "../attempts.ts";
 import { clientInternals } from "../internals.ts";
 import { whenIdle } from "../page/idle.ts";
-import { asError } from "../transport/error-responses.ts";
+import { toHoldfastError } from "../transport/error-responses.ts";
 import type { WatchedLock } from "../watch/watched-lock.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 import { waitForLock } from "./wait-for-lock.ts";
@@ -27,16 +27,16 @@ export interface LockRequest {
 }
 
 /** One wait for a lock, plus the resulting lease. After the lock is acquired, only the lease determines `state`. */
-export class LockRun {
+export class LockSession {
   readonly #request: LockRequest;
   readonly #onChange: () => void;
   readonly #clock: Clock;
   readonly #waitController = new AbortController();
-  readonly #runController = new AbortController();
+  readonly #sessionController = new AbortController();
   #state: LockState = WAITING;
   #lease: Lease | undefined;
   /** Identifies this run among the waiters of a watched lock. */
-  #hash: string | undefined;
+  #attemptHash: string | undefined;
   /** Whether the watched lock last showed this run among its holders. */
   #wasSeenHolding = false;
   #pendingTakeover: Promise<void> | undefined;
@@ -54,7 +54,7 @@ export class LockRun {
   }
 
   isOwn({ hash, fence }: { readonly hash: string; readonly fence?: number }): boolean {
-    return hash === this.#hash || (fence !== undefined && fence === this.#lease?.fence);
+    return hash === this.#attemptHash || (fence !== undefined && fence === this.#lease?.fence);
   }
 
   start(): void {
@@ -65,7 +65,7 @@ export class LockRun {
   /** Never rejects. */
   async end(state: LockState = IDLE): Promise<void> {
     this.#setState(state);
-    this.#runController.abort();
+    this.#sessionController.abort();
     this.#stopIdleTimer();
     this.#waitController.abort();
     await Promise.all([release(this.#lease), this.#waitPromise]);
@@ -89,15 +89,15 @@ export class LockRun {
       this.#setState({ ...state, position });
 
     const lease = this.#lease;
-    const successor = lease && holders.find(({ fence }) => fence > lease.fence);
+    const nextHolder = lease && holders.find(({ fence }) => fence > lease.fence);
     const isSeenHolding = holders.some((holder) => this.isOwn(holder));
-    const seemsEnded = successor || (this.#wasSeenHolding && !isSeenHolding);
+    const leaseSeemsEnded = nextHolder || (this.#wasSeenHolding && !isSeenHolding);
     this.#wasSeenHolding = isSeenHolding;
     // The watch suggests that the lease is lost, so extend it now to find out. Otherwise, the loss would go unnoticed
     // until the next renewal.
-    if (seemsEnded && state.status === "held") state.lease.extend().catch(() => {});
-    if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
-      this.#setState({ ...state, takenBy: successor });
+    if (leaseSeemsEnded && state.status === "held") state.lease.extend().catch(() => {});
+    if (nextHolder?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
+      this.#setState({ ...state, takenBy: nextHolder });
   }
 
   async #wait(): Promise<void> {
@@ -107,7 +107,7 @@ export class LockRun {
       if (!signal.aborted) this.#setState(state);
     };
     const onPlace = (queuePosition: QueuePosition | undefined) => {
-      this.#hash = queuePosition?.hash;
+      this.#attemptHash = queuePosition?.hash;
       setState(
         queuePosition
           ? { status: "waiting", position: queuePosition.position, freeInMs: queuePosition.freeInMs }
@@ -125,17 +125,17 @@ export class LockRun {
       );
     } catch (error) {
       if (!signal.aborted) this.#stopIdleTimer();
-      setState({ status: "failed", error: asError(error) });
+      setState({ status: "failed", error: toHoldfastError(error) });
     }
   }
 
   /**
    * The waiter stays in the queue during the takeover, in case the service denies it. The request is aborted when this
-   * `LockRun` ends, because a later retry would evict the holder for nothing.
+   * `LockSession` ends, because a later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
-    const signal = polyfillSignal(this.#runController.signal);
+    const signal = polyfillSignal(this.#sessionController.signal);
     try {
       this.#setLease(await locks.acquire(name, { ...options, steal: true, signal }));
     } catch (error) {
@@ -145,12 +145,12 @@ export class LockRun {
 
   #setLease(lease: Lease): void {
     // A takeover and the wait in the queue can both produce a lease. Keep the newer lease and release the older one.
-    const previous = this.#lease;
-    if (this.#runController.signal.aborted || (previous && previous.fence > lease.fence))
+    const previousLease = this.#lease;
+    if (this.#sessionController.signal.aborted || (previousLease && previousLease.fence > lease.fence))
       return void release(lease);
     this.#lease = lease;
     this.#waitController.abort();
-    void release(previous);
+    void release(previousLease);
     if (this.#state.status === "lost" || this.#state.status === "failed") this.#releaseWhenIdle();
     this.#setState({ status: "held", lease });
     watchRenewals(this.#request.locks, lease, (error) => {
@@ -158,7 +158,7 @@ export class LockRun {
       if (state.status === "held" && state.lease === lease && state.error?.code !== error?.code)
         this.#setState({ status: "held", lease, ...(error && { error }) });
     });
-    onEnd(lease, () => {
+    onLeaseEnd(lease, () => {
       if (this.#lease !== lease) return;
       const { reason } = lease.signal;
       this.#stopIdleTimer();
@@ -185,14 +185,14 @@ export class LockRun {
   }
 
   #setState(state: LockState): void {
-    if (this.#runController.signal.aborted) return;
+    if (this.#sessionController.signal.aborted) return;
     this.#state = state;
     this.#onChange();
   }
 }
 
 /** Prefers the lease's internal state, because `lease.signal` doesn't abort when the lease is released. */
-function onEnd(lease: Lease, listener: () => void): void {
+function onLeaseEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });
 }

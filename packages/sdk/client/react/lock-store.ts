@@ -1,7 +1,7 @@
 import { checkWatchedNames } from "../watch/watch-locks.ts";
 import type { WatchedHolder, WatchedWaiter } from "../watch/watched-lock.ts";
 import { watcherOf } from "../watch/watcher.ts";
-import { type LockRequest, LockRun } from "./lock-run.ts";
+import { type LockRequest, LockSession } from "./lock-run.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 
 /** Other tabs and users holding or waiting for the lock. Requires the `locks:read` scope. */
@@ -15,21 +15,21 @@ export interface LockOthers {
   readonly waiters: readonly WatchedWaiter[];
 }
 
-const NO_OTHERS: LockOthers = { holder: undefined, waiters: [] };
+const NO_OTHER_PARTICIPANTS: LockOthers = { holder: undefined, waiters: [] };
 
-export class LockStore {
+export class UseLockStore {
   /** Undefined when the hook is disabled. */
   readonly #request: LockRequest | undefined;
   readonly #initialSnapshot: LockState & LockOthers;
   #snapshot: LockState & LockOthers;
-  #run: LockRun | undefined;
+  #session: LockSession | undefined;
   /** The watch may still list an ended run briefly. Remember that run so it isn't shown as another holder or waiter. */
-  #previousRun: LockRun | undefined;
+  #previousSession: LockSession | undefined;
   #notify: (() => void) | undefined;
 
   constructor(request: LockRequest | undefined) {
     this.#request = request;
-    this.#initialSnapshot = { ...(request ? WAITING : IDLE), ...NO_OTHERS };
+    this.#initialSnapshot = { ...(request ? WAITING : IDLE), ...NO_OTHER_PARTICIPANTS };
     this.#snapshot = this.#initialSnapshot;
   }
 
@@ -40,43 +40,46 @@ export class LockStore {
     const unwatch = this.#watch();
     this.#start();
     return () => {
-      const run = this.#run;
-      this.#run = undefined;
+      const session = this.#session;
+      this.#session = undefined;
       this.#notify = undefined;
       unwatch?.();
-      void run?.end();
+      void session?.end();
       // Without this reset, a component in a hidden <Activity> would show stale lock state when revealed.
       this.#snapshot = this.#initialSnapshot;
       notify();
     };
   };
 
-  readonly release = async (): Promise<void> => this.#run?.end();
+  readonly release = async (): Promise<void> => this.#session?.end();
 
   readonly retry = (): void => {
-    if (this.#run && !this.#isActive()) this.#start();
+    if (this.#session && !this.#isActive()) this.#start();
   };
 
   readonly takeOver = async (): Promise<void> => {
-    if (this.#run?.state.status === "held") return;
+    if (this.#session?.state.status === "held") return;
     // Also join the queue, in case the service denies the takeover.
     this.retry();
-    await this.#run?.takeOver();
+    await this.#session?.takeOver();
   };
 
   #isActive(): boolean {
-    const status = this.#run?.state.status;
+    const status = this.#session?.state.status;
     return status === "waiting" || status === "offline" || status === "held";
   }
 
   #start(): void {
     if (!this.#request) return;
-    this.#previousRun = this.#run;
-    const run: LockRun = new LockRun(this.#request, () => this.#run === run && this.#onRunChange());
-    this.#run = run;
-    void this.#previousRun?.end();
-    run.start();
-    this.#publish();
+    this.#previousSession = this.#session;
+    const session: LockSession = new LockSession(
+      this.#request,
+      () => this.#session === session && this.#onSessionChange(),
+    );
+    this.#session = session;
+    void this.#previousSession?.end();
+    session.start();
+    this.#publishSnapshot();
   }
 
   #watch(): (() => void) | undefined {
@@ -85,42 +88,42 @@ export class LockStore {
     try {
       checkWatchedNames([name]);
     } catch {
-      // Don't watch an invalid name, because it would break other components' watches. `LockRun` reports the same error
+      // Don't watch an invalid name, because it would break other components' watches. `LockSession` reports the same error
       // when it tries to acquire the lock.
       return undefined;
     }
-    return watcherOf(locks).add([name], () => this.#update());
+    return watcherOf(locks).add([name], () => this.#applyWatchedState());
   }
 
-  #onRunChange(): void {
-    const { status } = this.#run?.state ?? {};
+  #onSessionChange(): void {
+    const { status } = this.#session?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // After a loss, call `#update`, which shows the watched state to the `LockRun` so it can tell who took over. For
-    // other changes, only publish. The watched state could overwrite the `LockRun`'s queue position with an older one.
-    if (status === "lost") this.#update();
-    else this.#publish();
+    // After a loss, call `#applyWatchedState`, which shows the watched state to the `LockSession` so it can tell who took over. For
+    // other changes, only publish. The watched state could overwrite the `LockSession`'s queue position with an older one.
+    if (status === "lost") this.#applyWatchedState();
+    else this.#publishSnapshot();
   }
 
-  #update(): void {
-    const watched = this.#getWatchedLock();
-    if (watched) this.#run?.applyWatchedLock(watched);
-    this.#publish();
+  #applyWatchedState(): void {
+    const watchedLock = this.#getWatchedLock();
+    if (watchedLock) this.#session?.applyWatchedLock(watchedLock);
+    this.#publishSnapshot();
   }
 
   #getWatchedLock() {
     return this.#request && watcherOf(this.#request.locks).get(this.#request.name);
   }
 
-  #publish(): void {
-    const run = this.#run;
-    if (!run) return;
+  #publishSnapshot(): void {
+    const session = this.#session;
+    if (!session) return;
     const { holders = [], waiters = [] } = this.#getWatchedLock() ?? {};
-    const isOther = (participant: WatchedWaiter) =>
-      !run.isOwn(participant) && !this.#previousRun?.isOwn(participant);
+    const isOtherParticipant = (participant: WatchedWaiter) =>
+      !session.isOwn(participant) && !this.#previousSession?.isOwn(participant);
     // While this component holds the lock, any other reported holder is stale.
-    const holder = run.state.status === "held" ? undefined : holders.find(isOther);
-    this.#snapshot = { ...run.state, holder, waiters: waiters.filter(isOther) };
+    const holder = session.state.status === "held" ? undefined : holders.find(isOtherParticipant);
+    this.#snapshot = { ...session.state, holder, waiters: waiters.filter(isOtherParticipant) };
     this.#notify?.();
   }
 }

@@ -38,8 +38,8 @@ export function LocksProvider({
   return createElement(LocksContext.Provider, { value: client }, children);
 }
 
-export function useProvidedLocks(hook: string): Locks {
+export function useProvidedLocks(hookName: string): Locks {
   const locks = useContext(LocksContext);
-  if (!locks) throw invalid(`${hook} needs a <LocksProvider client={…}> around it.`);
+  if (!locks) throw invalid(`${hookName} needs a <LocksProvider client={…}> around it.`);
   return locks;
 }

@@ -3,7 +3,7 @@ import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
 import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/limits.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/idle.ts";
 import type { LockState } from "./lock-state.ts";
-import { type LockOthers, LockStore } from "./lock-store.ts";
+import { type LockOthers, UseLockStore } from "./lock-store.ts";
 import { useProvidedLocks } from "./provider.ts";
 
 const DEFAULT_TTL_MS = 15_000;
@@ -72,7 +72,7 @@ export function useLock(
   const store = useMemo(() => {
     const options = JSON.parse(optionsJson) as AcquireOptions;
     const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
-    return new LockStore(enabled ? { locks, name, options, idleMs, onIdle } : undefined);
+    return new UseLockStore(enabled ? { locks, name, options, idleMs, onIdle } : undefined);
   }, [locks, name, optionsJson, idleMs, enabled]);
 
   const { subscribe, getSnapshot, release, retry, takeOver } = store;

@@ -23,11 +23,11 @@ export function useWatchedLocks(names: readonly string[]): readonly WatchedLock[
   const locks = useProvidedLocks("useWatchedLocks");
   checkWatchedNames(names);
   const namesJson = JSON.stringify(names);
-  const store = useMemo(() => createStore(locks, JSON.parse(namesJson)), [locks, namesJson]);
+  const store = useMemo(() => createWatchStore(locks, JSON.parse(namesJson)), [locks, namesJson]);
   return useSyncExternalStore(store.subscribe, store.getSnapshot, store.getServerSnapshot);
 }
 
-function createStore(locks: Locks, names: readonly string[]) {
+function createWatchStore(locks: Locks, names: readonly string[]) {
   const watcher = watcherOf(locks);
   const unknownLocks = names.map((name) => unknownLock(name));
   let snapshot = unknownLocks;

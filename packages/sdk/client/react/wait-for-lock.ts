@@ -5,8 +5,8 @@ import type { AcquireOptions, Lease, Locks } from "../../core/index.ts";
 import type { QueuePosition } from "../attempts.ts";
 import { clientInternals } from "../internals.ts";
 
-const MIN_PAUSE_MS = 250;
-const MAX_PAUSE_MS = 10_000;
+const MIN_RETRY_DELAY_MS = 250;
+const MAX_RETRY_DELAY_MS = 10_000;
 
 export interface WaitListener {
   /** Called with `undefined` when the queue entry is gone. */
@@ -28,17 +28,17 @@ export async function waitForLock(
   // is more specific (a disallowed origin, for example).
   let offlineError = new HoldfastError("unavailable", "the lock service is unresponsive.");
   const onNoResponse = () => onOffline(offlineError);
-  for (let failures = 0; ; failures++) {
+  for (let failureCount = 0; ; failureCount++) {
     // Avoid `randomUUID`, which only exists in secure contexts.
     const attemptId = clock.randomBytes(20).join("-");
     const unwatch = clientInternals.get(locks)?.watchAttempt(attemptId, { onPlace, onNoResponse });
-    const pauseMs = Math.min(MIN_PAUSE_MS * 2 ** failures, MAX_PAUSE_MS);
+    const retryDelayMs = Math.min(MIN_RETRY_DELAY_MS * 2 ** failureCount, MAX_RETRY_DELAY_MS);
     try {
-      const leftMs = failures === 0 ? waitMs : msUntil(clock, deadline);
-      return await locks.acquire(name, { ...options, waitMs: leftMs, attemptId });
+      const remainingWaitMs = failureCount === 0 ? waitMs : msUntil(clock, deadline);
+      return await locks.acquire(name, { ...options, waitMs: remainingWaitMs, attemptId });
     } catch (error) {
       signal.throwIfAborted();
-      if (hasCode(error, "unavailable") && msUntil(clock, deadline) > pauseMs) {
+      if (hasCode(error, "unavailable") && msUntil(clock, deadline) > retryDelayMs) {
         offlineError = error;
         onOffline(offlineError);
       } else if (hasCode(error, "attempt-ended")) onPlace(undefined);
@@ -46,17 +46,17 @@ export async function waitForLock(
     } finally {
       unwatch?.();
     }
-    await pauseUntilOnline(clock, pauseMs, signal);
+    await pauseUntilOnline(clock, retryDelayMs, signal);
   }
 }
 
 async function pauseUntilOnline(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   const onlineController = new AbortController();
   const onOnline = () => onlineController.abort();
-  const combined = combineSignals(signal, onlineController.signal);
+  const combinedAbort = combineSignals(signal, onlineController.signal);
   globalThis.addEventListener?.("online", onOnline);
-  await sleep(clock, ms, combined.signal).catch(() => {});
+  await sleep(clock, ms, combinedAbort.signal).catch(() => {});
   globalThis.removeEventListener?.("online", onOnline);
-  combined.stop();
+  combinedAbort.stop();
   signal.throwIfAborted();
 }

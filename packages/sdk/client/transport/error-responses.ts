@@ -1,5 +1,5 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
-import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
+import { describeCloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
 import type { ProblemBody } from "./protocol-types.ts";
 
@@ -27,9 +27,9 @@ function describeProblem(problem: Problem): string {
 }
 
 /** Returns the service's explanation for an error response, or Cloudflare's if it responded instead. May be empty. */
-export function explanationOf(problem: Problem, text: string): string {
+export function explanationOf(problem: Problem, responseText: string): string {
   return serviceTitleSuffix(problem) === ""
-    ? cloudflareError(text)
+    ? describeCloudflareError(responseText)
     : describeProblem(problem).replace(/\.$/, "");
 }
 
@@ -39,7 +39,7 @@ export function explanationOf(problem: Problem, text: string): string {
  */
 const NON_RETRYABLE_CODES: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
 
-export function isTemporary(status: number, { code }: Problem): boolean {
+export function isTemporaryFailure(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !NON_RETRYABLE_CODES.includes(code));
 }
 
@@ -57,17 +57,17 @@ export function isFromProxy(status: number, problem: Problem): boolean {
   return serviceTitleSuffix(problem) === "" && !REJECTION_STATUSES.includes(status);
 }
 
-/** `name` is the lock name, if any, and `text` is the response body. */
+/** `name` is the lock name, if any, and `responseText` is the response body. */
 export function problemError(
   status: number,
   problem: Problem,
   name: string | undefined,
-  text: string,
+  responseText: string,
 ): HoldfastError {
   const nameSuffix = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
   const title = serviceTitleSuffix(problem);
   const summary = `the lock service returned HTTP ${status}${title}${nameSuffix}`;
-  const cloudflareReason = title === "" && cloudflareError(text);
+  const cloudflareReason = title === "" && describeCloudflareError(responseText);
   if (cloudflareReason)
     return new HoldfastError(
       status === 401 || status === 403 ? "unauthorized" : "refused",
@@ -105,7 +105,7 @@ function refusedError(summary: string, problem: Problem): HoldfastError {
   return new HoldfastError("refused", details ? `${summary}: ${details}` : `${summary}.`, { reason });
 }
 
-export function asError(error: unknown): HoldfastError {
+export function toHoldfastError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
   const message = withExplanation(
     "the call to the lock service failed",

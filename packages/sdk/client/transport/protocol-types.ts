@@ -57,7 +57,7 @@ export interface QueuedAnswer {
   queued: { position: number; hash: string; freeInMs: number; heldForMs: number; storeTime: number };
 }
 
-interface Participant {
+interface LockParticipant {
   hash: string;
   weight: number;
   mode: string;
@@ -65,7 +65,7 @@ interface Participant {
   since: number;
 }
 
-interface Holder extends Participant {
+interface Holder extends LockParticipant {
   fence: number;
   renewedAt?: number | undefined;
   expiresAt: number;
@@ -89,7 +89,7 @@ export type InspectionBody = {
   capacity: number;
   used: number;
   holders: Holder[];
-  waiters: (Participant & { gone?: boolean | undefined })[];
+  waiters: (LockParticipant & { gone?: boolean | undefined })[];
   waiting: number;
   lastFence: number;
   nodes?: NodeVote[] | undefined;

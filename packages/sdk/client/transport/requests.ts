@@ -8,11 +8,11 @@ import type {
   ReleaseAllRequest,
   RequestedKind,
 } from "./protocol-types.ts";
-import type { Call } from "./transport.ts";
+import type { ServiceCall } from "./transport.ts";
 
 /** Limits on body size and list length, slightly below what the service accepts. */
-const MAX_BYTES = 16_000;
-const MAX_ROWS = 100;
+const MAX_BODY_BYTES = 16_000;
+const MAX_BATCH_ROWS = 100;
 const MAX_WATCHED_NAMES = 1000;
 
 export function lockPath(name: string, operation?: string): string {
@@ -45,7 +45,7 @@ function encodeKind({ kind, mode, capacity, weight }: Target): RequestedKind {
 }
 
 /** Fields shared by all of an attempt's requests. The service uses them to identify the attempt. */
-function commonFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs, claimMs }: AttemptTerms) {
+function attemptFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs, claimMs }: AttemptTerms) {
   return {
     ttlMs,
     ...(metadata !== "" && { metadata: JSON.parse(metadata) as unknown }),
@@ -68,7 +68,7 @@ export function acquireBody(
     waitedMs === undefined || channel === undefined
       ? { waitMs: 0 }
       : { inQueue: { channel, nonce, forMs: placeMs, ...(waitedMs > 0 && { waitedMs }) } };
-  return { ...encodeKind(target), ...commonFields(claim, terms), ...waitFields };
+  return { ...encodeKind(target), ...attemptFields(claim, terms), ...waitFields };
 }
 
 export function acquireAllBody(
@@ -76,13 +76,13 @@ export function acquireAllBody(
   claim: Claim,
   terms: AttemptTerms,
 ): AcquireAllRequest {
-  return { names: [...names], ...commonFields(claim, terms), waitMs: 0 };
+  return { names: [...names], ...attemptFields(claim, terms), waitMs: 0 };
 }
 
-export function withdrawCalls(targets: readonly Target[], claim: Claim, terms: AttemptTerms): Call[] {
-  const [first] = targets;
+export function withdrawCalls(targets: readonly Target[], claim: Claim, terms: AttemptTerms): ServiceCall[] {
+  const [firstTarget] = targets;
   if (targets.length > 1)
-    return toBatches(targets, MAX_BYTES - 2000).map((batch) => ({
+    return toBatches(targets, MAX_BODY_BYTES - 2000).map((batch) => ({
       path: "v1/leases/withdraw",
       body: acquireAllBody(
         batch.map(({ name }) => name),
@@ -90,9 +90,13 @@ export function withdrawCalls(targets: readonly Target[], claim: Claim, terms: A
         terms,
       ),
     }));
-  if (!first) return [];
+  if (!firstTarget) return [];
   return [
-    { path: lockPath(first.name, "withdraw"), body: acquireBody(first, claim, terms, 0), name: first.name },
+    {
+      path: lockPath(firstTarget.name, "withdraw"),
+      body: acquireBody(firstTarget, claim, terms, 0),
+      name: firstTarget.name,
+    },
   ];
 }
 
@@ -101,7 +105,7 @@ export function releaseCalls(
   leases: readonly { name: string; fence: number }[],
   { attempt, owner }: Claim,
   waitedMs?: number,
-): Call[] {
+): ServiceCall[] {
   return toBatches(leases).map((batch) => {
     const body: ReleaseAllRequest = {
       owner,
@@ -115,7 +119,7 @@ export function releaseCalls(
 
 export type ExtendRow = ExtendAllRequest["leases"][number];
 
-export function extensions(rows: readonly ExtendRow[]): { call: Call; count: number }[] {
+export function extendCalls(rows: readonly ExtendRow[]): { call: ServiceCall; count: number }[] {
   return toBatches(rows).map((leases) => ({
     call: { path: "v1/leases/extend", body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
     count: leases.length,
@@ -123,11 +127,11 @@ export function extensions(rows: readonly ExtendRow[]): { call: Call; count: num
 }
 
 export function nameBatches(names: readonly string[]): string[][] {
-  return toBatches(names, MAX_BYTES - 500, MAX_WATCHED_NAMES);
+  return toBatches(names, MAX_BODY_BYTES - 500, MAX_WATCHED_NAMES);
 }
 
 export function fitsInRequest(body: object): boolean {
-  return countBytes(body) <= MAX_BYTES;
+  return countBytes(body) <= MAX_BODY_BYTES;
 }
 
 export function countBytes(body: object | string): number {
@@ -136,15 +140,15 @@ export function countBytes(body: object | string): number {
 
 function toBatches<Row extends object | string>(
   rows: readonly Row[],
-  maxBytes: number = MAX_BYTES - 500,
-  maxRows: number = MAX_ROWS,
+  maxBytes: number = MAX_BODY_BYTES - 500,
+  maxRows: number = MAX_BATCH_ROWS,
 ): Row[][] {
   const batches: Row[][] = [];
   let remainingBytes = 0;
   for (const row of rows) {
     const bytes = countBytes(row) + 1;
-    const last = batches.at(-1);
-    if (last && bytes <= remainingBytes && last.length < maxRows) last.push(row);
+    const lastBatch = batches.at(-1);
+    if (lastBatch && bytes <= remainingBytes && lastBatch.length < maxRows) lastBatch.push(row);
     else {
       batches.push([row]);
       remainingBytes = maxBytes;

@@ -31,7 +31,7 @@ function readLease({ status, body }: ServiceResponse): LeaseBody | undefined {
   return isValid ? lease : undefined;
 }
 
-function readBusy({ body }: ServiceResponse) {
+function readBusyFields({ body }: ServiceResponse) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
   if (!isInteger(freeInMs) || !isInteger(heldForMs) || !isInteger(storeTime)) return undefined;
   return { freeInMs, heldForMs, place: position, serverNow: storeTime };
@@ -53,30 +53,31 @@ export function readAcquire(response: ServiceResponse): AcquireReply | undefined
   }
   const { code, retryInMs } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" || code === "queue-full" ? readBusy(response) : undefined;
+  const busyFields = code === "held" || code === "queue-full" ? readBusyFields(response) : undefined;
   // Multi-node locks have no queue, so the service says when to retry. This attempt's earlier requests may have left
   // votes on some nodes. `unsettled` makes the caller withdraw those votes if it gives up.
   const retryFields = isInteger(retryInMs) && { retryInMs, unsettled: true };
-  return busy && { status: code === "held" ? "held" : "full", ...busy, ...retryFields };
+  return busyFields && { status: code === "held" ? "held" : "full", ...busyFields, ...retryFields };
 }
 
 /** Returns the hash that identifies the waiter in inspections. */
-export function readHash({ body }: ServiceResponse): string | undefined {
+export function readWaiterHash({ body }: ServiceResponse): string | undefined {
   return (body as Partial<QueuedAnswer>).queued?.hash;
 }
 
-export function readAcquireAll(response: ServiceResponse, count: number): AcquireAllReply | undefined {
+export function readAcquireAll(response: ServiceResponse, lockCount: number): AcquireAllReply | undefined {
   const lease = readLease(response);
   if (lease) {
     const { fence, fences = [fence], remainingMs, owner, storeTime: serverNow = 0 } = lease;
     const isValid =
-      Array.isArray(fences) && fences.length === count && fences.every((value) => isInteger(value, 1));
+      Array.isArray(fences) && fences.length === lockCount && fences.every((value) => isInteger(value, 1));
     return isValid ? { status: "granted", fences, remainingMs, owner, serverNow } : undefined;
   }
   const { code, blocked } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" && isInteger(blocked, 0, count - 1) ? readBusy(response) : undefined;
-  return busy && { status: "held", blocked: blocked as number, ...busy };
+  const busyFields =
+    code === "held" && isInteger(blocked, 0, lockCount - 1) ? readBusyFields(response) : undefined;
+  return busyFields && { status: "held", blocked: blocked as number, ...busyFields };
 }
 
 export function readConvert({ body }: ServiceResponse): ConvertReply | undefined {
@@ -86,23 +87,27 @@ export function readConvert({ body }: ServiceResponse): ConvertReply | undefined
   return body.code === "other-readers" ? { status: "refused" } : undefined;
 }
 
-export function readRemaining({ body }: ServiceResponse, count: number): number[] | undefined {
+export function readRemainingMs({ body }: ServiceResponse, leaseCount: number): number[] | undefined {
   const { remainingMs } = body;
-  const isValid = Array.isArray(remainingMs) && remainingMs.length === count && remainingMs.every(isDuration);
+  const isValid =
+    Array.isArray(remainingMs) && remainingMs.length === leaseCount && remainingMs.every(isDuration);
   return isValid ? remainingMs : undefined;
 }
 
-export function readOutcome({ body: { outcome } }: ServiceResponse): boolean | undefined {
+export function readReleaseOutcome({ body: { outcome } }: ServiceResponse): boolean | undefined {
   if (outcome === "released") return true;
   return outcome === "expired" || outcome === "lost" ? false : undefined;
 }
 
-export function readBroken({ body: { broken } }: ServiceResponse): boolean | undefined {
+export function readForceRelease({ body: { broken } }: ServiceResponse): boolean | undefined {
   return typeof broken === "boolean" ? broken : undefined;
 }
 
-export function readCount({ body: { remaining } }: ServiceResponse, count: number): number | undefined {
-  return isInteger(remaining, 0, count) ? remaining : undefined;
+export function readLatchCount(
+  { body: { remaining } }: ServiceResponse,
+  initialCount: number,
+): number | undefined {
+  return isInteger(remaining, 0, initialCount) ? remaining : undefined;
 }
 
 export function readNoContent({ status }: ServiceResponse): true | undefined {
@@ -133,8 +138,8 @@ export function readInspection({ body }: Pick<ServiceResponse, "body">): Inspect
   )
     return undefined;
   if (!Array.isArray(holders) || !Array.isArray(waiters)) return undefined;
-  const [first] = holders;
-  const clockOffsetMs = first ? first.since - Math.floor(first.fence / 1000) : 0;
+  const [firstHolder] = holders;
+  const clockOffsetMs = firstHolder ? firstHolder.since - Math.floor(firstHolder.fence / 1000) : 0;
   return {
     kind: kind ?? "unused",
     capacity,
@@ -146,8 +151,8 @@ export function readInspection({ body }: Pick<ServiceResponse, "body">): Inspect
     holders: holders.map((holder) => {
       // For a lease that was never extended, the service sets `renewedAt` to `since`.
       const { fence, since, renewedAt = since, expiresAt } = holder;
-      const renewal = renewedAt > since && { renewedAt: renewedAt - clockOffsetMs };
-      return { ...pickKnownFields(holder), fence, expiry: expiresAt - clockOffsetMs, ...renewal };
+      const renewalFields = renewedAt > since && { renewedAt: renewedAt - clockOffsetMs };
+      return { ...pickKnownFields(holder), fence, expiry: expiresAt - clockOffsetMs, ...renewalFields };
     }),
     waiters: waiters.map((waiter) => ({
       ...pickKnownFields(waiter),
@@ -162,7 +167,7 @@ export function readInspection({ body }: Pick<ServiceResponse, "body">): Inspect
   };
 }
 
-export function readPage({ body }: ServiceResponse): NamePage | undefined {
+export function readLockPage({ body }: ServiceResponse): NamePage | undefined {
   const { locks, inspections, cursor = "0" } = body as Partial<LockPageBody>;
   if (!Array.isArray(locks) || typeof cursor !== "string") return undefined;
   if (!Array.isArray(inspections)) return { names: locks.map(({ name }) => name), cursor };

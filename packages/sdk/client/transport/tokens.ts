@@ -51,9 +51,9 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
   let token: string | undefined;
   /** Wall-clock time. Infinity if the token doesn't expire. */
   let refreshAt = Number.POSITIVE_INFINITY;
-  let endsAt = Number.POSITIVE_INFINITY;
-  let pending: Promise<string> | undefined;
-  let pendingSince = 0;
+  let tokenExpiresAt = Number.POSITIVE_INFINITY;
+  let pendingFetch: Promise<string> | undefined;
+  let fetchStartedAt = 0;
   let isStopped = false;
 
   async function fetchToken(refresh: boolean): Promise<string> {
@@ -65,21 +65,21 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
     token = newToken;
     // Normally, the token ends at `expiresAt`. If that's already past or more than a full lifetime away, the local
     // clock is wrong, so count the lifetime from now.
-    endsAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
-    refreshAt = endsAt - Math.min(REFRESH_MARGIN_MS, (endsAt - now) / 2);
+    tokenExpiresAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
+    refreshAt = tokenExpiresAt - Math.min(REFRESH_MARGIN_MS, (tokenExpiresAt - now) / 2);
     return newToken;
   }
 
-  function fetchShared(): Promise<string> {
+  function fetchTokenShared(): Promise<string> {
     // A hung provider must not block later requests.
-    if (pending === undefined || clock.now() - pendingSince > timeoutMs) {
-      pendingSince = clock.now();
-      const request = fetchToken(token !== undefined || endsAt === 0).finally(() => {
-        if (pending === request) pending = undefined;
+    if (pendingFetch === undefined || clock.now() - fetchStartedAt > timeoutMs) {
+      fetchStartedAt = clock.now();
+      const request = fetchToken(token !== undefined || tokenExpiresAt === 0).finally(() => {
+        if (pendingFetch === request) pendingFetch = undefined;
       });
-      pending = request;
+      pendingFetch = request;
     }
-    return pending;
+    return pendingFetch;
   }
 
   return {
@@ -89,21 +89,21 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
     async get() {
       const now = clock.wall();
       if (token !== undefined && now < refreshAt) return token;
-      const next = fetchShared();
-      if (token === undefined || now >= endsAt) return next;
+      const nextToken = fetchTokenShared();
+      if (token === undefined || now >= tokenExpiresAt) return nextToken;
       // Use the old token while it is valid, since the provider may be slow, or fail.
-      next.catch(() => {});
+      nextToken.catch(() => {});
       return token;
     },
     invalidate(rejectedToken) {
       if (rejectedToken === token) {
         token = undefined;
-        endsAt = 0;
+        tokenExpiresAt = 0;
       }
       return true;
     },
     replace: () =>
-      fetchShared().then(
+      fetchTokenShared().then(
         () => true,
         () => false,
       ),
@@ -122,17 +122,17 @@ const CHECK_INTERVAL_MS = 2000;
  */
 export function tokenRefresher(tokens: TokenSource, clock: Clock, isNeeded: () => boolean): () => void {
   let isScheduled = false;
-  function schedule(): void {
+  function scheduleRefresh(): void {
     if (isScheduled) return;
     isScheduled = true;
     clock.setTimeout(() => {
       isScheduled = false;
       if (!isNeeded()) return;
       tokens.get().catch(() => {});
-      schedule();
+      scheduleRefresh();
     }, CHECK_INTERVAL_MS);
   }
-  return schedule;
+  return scheduleRefresh;
 }
 
 /**

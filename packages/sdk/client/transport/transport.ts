@@ -17,14 +17,14 @@ import {
   explanationOf,
   isFromProxy,
   isOutage,
-  isTemporary,
+  isTemporaryFailure,
   type Problem,
   problemError,
   serviceTitleSuffix,
 } from "./error-responses.ts";
 import type { TokenSource } from "./tokens.ts";
 
-export interface Call {
+export interface ServiceCall {
   readonly method?: "GET" | "DELETE";
   /** Includes the query. */
   readonly path: string;
@@ -64,25 +64,25 @@ export function createTransport({
   ready,
 }: TransportOptions) {
   /** True once any response has been read, which proves that CORS allows the page's origin. */
-  let originAllowed = false;
+  let isOriginAllowed = false;
   /**
    * True once the service itself has responded. That proves the URL is correct, so a later proxy response means an
    * outage.
    */
-  let hasResponded = false;
+  let hasServiceResponded = false;
   /**
    * True if the last call failed with `unavailable`. While it's true, calls that don't wait for a lock skip their
    * retries, to let the service recover.
    */
-  let unreachable = false;
+  let isServiceUnreachable = false;
 
-  const buildHeaders = (token: string, call: Call): Record<string, string> => ({
+  const buildHeaders = (token: string, call: ServiceCall): Record<string, string> => ({
     authorization: `Bearer ${token}`,
     ...(tenant !== undefined && { "holdfast-tenant": tenant }),
     ...(call.body && { "content-type": "application/json" }),
   });
 
-  function resolveUrl({ path }: Call): string {
+  function resolveUrl({ path }: ServiceCall): string {
     if (url.startsWith("/"))
       throw invalid(
         `the relative url ${JSON.stringify(url)} only works in a page. On a server, pass an absolute URL to createClient, or use the client only in the browser.`,
@@ -90,10 +90,10 @@ export function createTransport({
     return url + path;
   }
 
-  const post = (call: Call, init: RequestInit) =>
+  const post = (call: ServiceCall, init: RequestInit) =>
     fetch(resolveUrl(call), { ...buildPostInit(call), ...init });
 
-  async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
+  async function getTokenWithin(timeLimitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
     const token = ready ? ready.then(() => tokens.get()) : tokens.get();
     const failure: TryFailure = {
       retry: "network",
@@ -101,9 +101,9 @@ export function createTransport({
       isOutage: false,
     };
     const tokenOrFailure = token.catch(() => failure);
-    const text = `getToken returned no token within ${Math.round(limitMs)} ms`;
+    const text = `getToken returned no token within ${Math.round(timeLimitMs)} ms`;
     return (
-      (await raceTimeout(clock, limitMs, tokenOrFailure, signal)) ?? {
+      (await raceTimeout(clock, timeLimitMs, tokenOrFailure, signal)) ?? {
         retry: "timeout",
         text,
         isOutage: false,
@@ -112,22 +112,22 @@ export function createTransport({
   }
 
   async function tryOnce<T>(
-    call: Call,
+    call: ServiceCall,
     options: RunOptions,
-    read: (response: ServiceResponse) => T | undefined,
-    limitMs: number,
-    mayRefresh: boolean,
+    readResponse: (response: ServiceResponse) => T | undefined,
+    timeLimitMs: number,
+    mayRefreshToken: boolean,
   ): Promise<TryOutcome<T>> {
     const startedAt = clock.now();
     const requestUrl = resolveUrl(call);
-    const token = await getTokenWithin(limitMs, options);
+    const token = await getTokenWithin(timeLimitMs, options);
     if (typeof token !== "string") return token;
     options.onSend?.();
-    const leftMs = () => limitMs - (clock.now() - startedAt);
+    const leftMs = () => timeLimitMs - (clock.now() - startedAt);
     const requestBody = call.body && JSON.stringify(call.body);
     const method = call.method ?? "POST";
     const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: requestBody ?? null });
-    const exchanged = await exchange(
+    const httpResult = await exchange(
       clock,
       send,
       requestUrl,
@@ -136,20 +136,20 @@ export function createTransport({
       leftMs(),
       options,
     );
-    if ("retry" in exchanged) return exchanged;
+    if ("retry" in httpResult) return httpResult;
 
-    originAllowed = true;
-    const { status, headers, text } = exchanged;
+    isOriginAllowed = true;
+    const { status, headers, text } = httpResult;
     const body = parseJson(text) ?? {};
     // On a 403 for a lock, try a fresh token. It may grant access that this token lacks, such as to a new document.
     const isLockForbidden = status === 403 && call.name !== undefined;
     const hasNextToken = isLockForbidden
-      ? mayRefresh && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
+      ? mayRefreshToken && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
       : status === 401 && tokens.invalidate(token);
-    if (hasNextToken && mayRefresh)
+    if (hasNextToken && mayRefreshToken)
       // Skip `onSend` for the retry, because the rejected request had no effect and leaves nothing to withdraw.
-      return tryOnce(call, { ...options, onSend() {} }, read, leftMs(), false);
-    if (isTemporary(status, body))
+      return tryOnce(call, { ...options, onSend() {} }, readResponse, leftMs(), false);
+    if (isTemporaryFailure(status, body))
       return {
         retry: "status",
         text: withExplanation(`HTTP ${status}${serviceTitleSuffix(body)}`, explanationOf(body, text)),
@@ -157,12 +157,12 @@ export function createTransport({
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       };
     const isSuccess = status >= 200 && status < 300;
-    const result = isSuccess || status === 409 ? read({ status, body }) : undefined;
-    hasResponded ||= result !== undefined || serviceTitleSuffix(body) !== "";
+    const result = isSuccess || status === 409 ? readResponse({ status, body }) : undefined;
+    hasServiceResponded ||= result !== undefined || serviceTitleSuffix(body) !== "";
     if (result !== undefined) return { answer: result };
     if (isSuccess)
       return { retry: "network", text: "the response is not from a lock service", isOutage: false };
-    if (hasResponded && isFromProxy(status, body))
+    if (hasServiceResponded && isFromProxy(status, body))
       return {
         retry: "status",
         text: withExplanation(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
@@ -174,29 +174,29 @@ export function createTransport({
   return {
     url,
     /**
-     * Sends a request, and retries until `read` accepts the response. `read` receives successful responses and
+     * Sends a request, and retries until `readResponse` accepts the response. `readResponse` receives successful responses and
      * conflicts (409). It must return `undefined` for anything that the service wouldn't send. This method rejects with
-     * the same errors as a store's `runOptions`.
+     * the same errors as a store's `run`.
      */
     async call<T>(
-      call: Call,
+      call: ServiceCall,
       options: RunOptions,
-      read: (response: ServiceResponse) => T | undefined,
+      readResponse: (response: ServiceResponse) => T | undefined,
     ): Promise<T> {
       const runOptions =
-        unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
+        isServiceUnreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
       /** Whether CORS may have blocked the last try. Browsers report that as an immediate network error. */
       let mayBeCorsBlocked = false;
       try {
-        const result = await withRetries(clock, retry, timeoutMs, runOptions, async (limitMs) => {
-          const outcome = await tryOnce(call, runOptions, read, limitMs, true);
-          mayBeCorsBlocked = !originAllowed && "retry" in outcome && outcome.retry === "network";
+        const result = await withRetries(clock, retry, timeoutMs, runOptions, async (timeLimitMs) => {
+          const outcome = await tryOnce(call, runOptions, readResponse, timeLimitMs, true);
+          mayBeCorsBlocked = !isOriginAllowed && "retry" in outcome && outcome.retry === "network";
           return outcome;
         });
-        unreachable = false;
+        isServiceUnreachable = false;
         return result;
       } catch (error) {
-        if (!options.signal?.aborted) unreachable = hasCode(error, "unavailable");
+        if (!options.signal?.aborted) isServiceUnreachable = hasCode(error, "unavailable");
         const origin =
           mayBeCorsBlocked && !options.signal?.aborted ? await findBlockedOrigin(fetch, url) : undefined;
         if (origin === undefined) throw error;
@@ -207,25 +207,26 @@ export function createTransport({
         );
       }
     },
-    async open(call: Call, signal: AbortSignal): Promise<Response> {
+    async open(call: ServiceCall, signal: AbortSignal): Promise<Response> {
       for (let tries = 1; ; tries++) {
         const token = await getTokenWithin(timeoutMs, { signal });
         if (typeof token !== "string") throw new Error(token.text);
         const headers = { ...buildHeaders(token, call), accept: "text/event-stream" };
         const response = await post(call, { headers, signal });
-        hasResponded ||= response.headers.get("content-type")?.startsWith("text/event-stream") === true;
+        hasServiceResponded ||=
+          response.headers.get("content-type")?.startsWith("text/event-stream") === true;
         if (response.status !== 401 || !tokens.invalidate(token) || tries > 1) return response;
         await response.body?.cancel();
       }
     },
     /** Returns `fetch` arguments for another thread, or `undefined` if there's no token or `fetch` is custom. */
-    prepare(call: Call): { readonly url: string; readonly init: RequestInit } | undefined {
+    prepare(call: ServiceCall): { readonly url: string; readonly init: RequestInit } | undefined {
       const token = tokens.current;
       if (token === undefined || fetch !== platformFetch) return undefined;
       return { url: resolveUrl(call), init: { ...buildPostInit(call), headers: buildHeaders(token, call) } };
     },
     /** Sends a request that outlives the page, if a token is available. Failures are ignored. */
-    async beacon(call: Call): Promise<void> {
+    async beacon(call: ServiceCall): Promise<void> {
       const token = tokens.current;
       if (token === undefined) return;
       try {
@@ -235,7 +236,7 @@ export function createTransport({
   };
 }
 
-function buildPostInit({ body }: Call): RequestInit {
+function buildPostInit({ body }: ServiceCall): RequestInit {
   return { method: "POST", body: JSON.stringify(body), redirect: "manual" };
 }
 

@@ -6,7 +6,7 @@ import { parseJson, type ServiceResponse } from "../transport/transport.ts";
 import { isWireLockState, type WireLockState } from "./watched-lock.ts";
 
 /** Both `read` and `follow` omit locks the token can't access. */
-export interface WatchSource {
+export interface LockStateSource {
   readonly clock: Clock;
   isClosed(): boolean;
   onClose(listener: () => void): void;
@@ -21,7 +21,7 @@ export interface WatchSource {
   ): Promise<void>;
 }
 
-export function createWatchSource(locks: Locks): WatchSource {
+export function createLockStateSource(locks: Locks): LockStateSource {
   const internals = clientInternals.get(locks);
   if (!internals) return createInspectSource(locks);
   const { transport, stream, clock, isClosed, onClose, replaceToken } = internals;
@@ -53,7 +53,7 @@ function readStates({ body: { states } }: ServiceResponse): WireLockState[] | un
 }
 
 /** Source for locks without a service, as in component tests. User information isn't available. */
-function createInspectSource(locks: Locks): WatchSource {
+function createInspectSource(locks: Locks): LockStateSource {
   async function inspect(name: string): Promise<WireLockState> {
     const { holders, waiters, waiting } = await locks.inspect(name);
     const toParticipant = ({ hash, mode, metadata, since }: (typeof holders | typeof waiters)[number]) => {

@@ -29,24 +29,24 @@ export function watchLocks(
 ): () => void {
   checkWatchedNames(names);
   if (typeof onChange !== "function") throw invalid("watchLocks needs an onChange callback.");
-  const watched = [...names];
+  const watchedNames = [...names];
   const watcher = watcherOf(client);
   let isScheduled = false;
-  let hasEnded = false;
+  let isWatchStopped = false;
   // The microtask batches simultaneous changes and isolates other watches from `onChange` errors.
-  const schedule = () => {
+  const scheduleOnChange = () => {
     if (isScheduled) return;
     isScheduled = true;
     queueMicrotask(() => {
       isScheduled = false;
-      if (!hasEnded) onChange(watched.map((name) => watcher.get(name) ?? unknownLock(name)));
+      if (!isWatchStopped) onChange(watchedNames.map((name) => watcher.get(name) ?? unknownLock(name)));
     });
   };
-  const remove = watcher.add(watched, schedule);
-  if (watched.some((name) => watcher.get(name))) schedule();
+  const removeWatch = watcher.add(watchedNames, scheduleOnChange);
+  if (watchedNames.some((name) => watcher.get(name))) scheduleOnChange();
   return () => {
-    hasEnded = true;
-    remove();
+    isWatchStopped = true;
+    removeWatch();
   };
 }
 

@@ -3,34 +3,34 @@ import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { mayBeTemporary } from "../../core/store/retry.ts";
-import { asError } from "../transport/error-responses.ts";
-import { createWatchSource, type WatchSource } from "./source.ts";
+import { toHoldfastError } from "../transport/error-responses.ts";
+import { createLockStateSource, type LockStateSource } from "./source.ts";
 import { toWatchedLock, unknownLock, type WatchedLock, type WireLockState } from "./watched-lock.ts";
 
 /** Debounce delay, so components that mount together or scroll into view share one new stream. */
 const DEBOUNCE_MS = 50;
 /** Initial polling interval without a stream. Doubles while nothing changes. */
-const MIN_PAUSE_MS = 1000;
-export const MAX_PAUSE_MS = 30_000;
+const MIN_POLL_INTERVAL_MS = 1000;
+export const MAX_POLL_INTERVAL_MS = 30_000;
 
 /** Refresh on these events so the user doesn't see stale state. */
 const REFRESH_EVENTS = ["online", "visibilitychange", "pageshow"];
 
-interface Watch {
+interface WatchSubscription {
   readonly names: readonly string[];
   readonly onChange: () => void;
 }
 
-export class Watcher {
-  readonly #source: WatchSource;
-  readonly #watches = new Set<Watch>();
+export class LockWatcher {
+  readonly #source: LockStateSource;
+  readonly #watches = new Set<WatchSubscription>();
   readonly #states = new Map<string, WatchedLock>();
   #names: readonly string[] = [];
   #controller: AbortController | undefined;
   #isStreaming = false;
-  #pauseMs = MIN_PAUSE_MS;
+  #pollIntervalMs = MIN_POLL_INTERVAL_MS;
 
-  constructor(source: WatchSource) {
+  constructor(source: LockStateSource) {
     this.#source = source;
     source.onClose(() => this.#restart());
   }
@@ -71,32 +71,32 @@ export class Watcher {
     this.#controller = new AbortController();
     polyfillSignal(this.#controller.signal);
     this.#isStreaming = false;
-    this.#pauseMs = MIN_PAUSE_MS;
+    this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
     if (this.#names.length === 0) this.#states.clear();
     else if (this.#source.isClosed()) this.#resetStates();
     // `#run` only rejects on abort.
-    else this.#run(this.#names, this.#controller.signal).catch(() => {});
+    else this.#runWatchLoop(this.#names, this.#controller.signal).catch(() => {});
   }
 
   /**
    * Resets every state to `unknown` after the client closes, so the page's next user can't see the last user's data.
    */
   #resetStates(): void {
-    for (const name of [...this.#states.keys(), ...this.#names]) this.#set(unknownLock(name));
+    for (const name of [...this.#states.keys(), ...this.#names]) this.#setState(unknownLock(name));
   }
 
-  async #run(names: readonly string[], signal: AbortSignal): Promise<void> {
+  async #runWatchLoop(names: readonly string[], signal: AbortSignal): Promise<void> {
     const { clock } = this.#source;
     await sleep(clock, DEBOUNCE_MS, signal);
     // Drop unwatched states, which would go stale.
     for (const name of this.#states.keys()) if (!names.includes(name)) this.#states.delete(name);
     for (;;) {
       const hadStream = await this.#readStream(names, signal);
-      const error = hadStream ? undefined : await this.#read(names, signal);
+      const error = hadStream ? undefined : await this.#pollStates(names, signal);
       // Retrying can't fix a missing scope.
       if (error && !mayBeTemporary(error)) return;
-      this.#pauseMs = Math.min(this.#pauseMs * 2, MAX_PAUSE_MS);
-      await sleep(clock, hadStream ? MIN_PAUSE_MS : this.#pauseMs, signal);
+      this.#pollIntervalMs = Math.min(this.#pollIntervalMs * 2, MAX_POLL_INTERVAL_MS);
+      await sleep(clock, hadStream ? MIN_POLL_INTERVAL_MS : this.#pollIntervalMs, signal);
     }
   }
 
@@ -105,7 +105,7 @@ export class Watcher {
     const receivedNames = new Set<string>();
     const onState = (state: WireLockState) => {
       receivedNames.add(state.name);
-      this.#set(toWatchedLock(state));
+      this.#setState(toWatchedLock(state));
     };
     const onOpen = () => {
       this.#isStreaming = true;
@@ -118,17 +118,17 @@ export class Watcher {
     return hadStream;
   }
 
-  async #read(names: readonly string[], signal: AbortSignal): Promise<HoldfastError | undefined> {
+  async #pollStates(names: readonly string[], signal: AbortSignal): Promise<HoldfastError | undefined> {
     try {
       const states = await this.#source.read(names, signal);
       signal.throwIfAborted();
-      for (const state of states) this.#set(toWatchedLock(state));
+      for (const state of states) this.#setState(toWatchedLock(state));
       this.#markUnauthorized(names, new Set(states.map(({ name }) => name)));
       return undefined;
     } catch (thrown) {
       signal.throwIfAborted();
-      const error = asError(thrown);
-      for (const name of names) this.#set(unknownLock(name, error));
+      const error = toHoldfastError(thrown);
+      for (const name of names) this.#setState(unknownLock(name, error));
       return error;
     }
   }
@@ -138,27 +138,27 @@ export class Watcher {
     const hasNewDenial = deniedNames.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
     for (const name of deniedNames) {
       const text = `the token can't access ${JSON.stringify(name)}: check its allowed prefixes and names.`;
-      this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
+      this.#setState(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
     // Try a fresh token, which may grant access that this token lacks, such as to a newly created document.
-    if (hasNewDenial) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
+    if (hasNewDenial) void this.#source.replaceToken().then((hasNewToken) => hasNewToken && this.#restart());
   }
 
-  #set(state: WatchedLock): void {
-    const previous = this.#states.get(state.name);
-    if (previous && serialize(previous) === serialize(state)) return;
+  #setState(state: WatchedLock): void {
+    const previousState = this.#states.get(state.name);
+    if (previousState && serialize(previousState) === serialize(state)) return;
     this.#states.set(state.name, state);
-    this.#pauseMs = MIN_PAUSE_MS;
+    this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
     for (const { names, onChange } of [...this.#watches]) if (names.includes(state.name)) onChange();
   }
 }
 
 const serialize = ({ error, ...state }: WatchedLock) => JSON.stringify([state, error?.code]);
 
-const watchers = /* @__PURE__ */ new WeakMap<Locks, Watcher>();
+const watchers = /* @__PURE__ */ new WeakMap<Locks, LockWatcher>();
 
-export function watcherOf(locks: Locks): Watcher {
-  const watcher = watchers.get(locks) ?? new Watcher(createWatchSource(locks));
+export function watcherOf(locks: Locks): LockWatcher {
+  const watcher = watchers.get(locks) ?? new LockWatcher(createLockStateSource(locks));
   watchers.set(locks, watcher);
   return watcher;
 }

@@ -148,11 +148,12 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   ): Promise<Lock> {
     const resources = [resource].flat();
     const retryCount = options.retryCount ?? this.retryCount;
-    const locking = this.#redlock.acquire(resources, ttl, options).then(
+    const lockPromise = this.#redlock.acquire(resources, ttl, options).then(
       (held) => new Lock(this, held, retryCount),
-      (error) => fail(`Exceeded ${retryCount} attempts to lock the resource "${resources}".`, error),
+      (error) =>
+        throwLockError(`Exceeded ${retryCount} attempts to lock the resource "${resources}".`, error),
     );
-    return nodeify(locking, callback);
+    return nodeify(lockPromise, callback);
   }
 
   /**
@@ -161,11 +162,11 @@ export class Redlock extends ErrorEmitter<"clientError"> {
    * @throws LockError `unavailable` if a majority didn't respond. The release continues in the background.
    */
   unlock(lock: Lock, callback?: Callback<void>): Promise<void> {
-    const unlocking = this.#redlock.release(lock.held).then(
+    const unlockPromise = this.#redlock.release(lock.held).then(
       () => {},
-      (error) => fail(`Unable to fully release the lock on resource "${lock.resource}".`, error),
+      (error) => throwLockError(`Unable to fully release the lock on resource "${lock.resource}".`, error),
     );
-    return nodeify(unlocking, callback);
+    return nodeify(unlockPromise, callback);
   }
 
   /**
@@ -176,14 +177,14 @@ export class Redlock extends ErrorEmitter<"clientError"> {
    * in time.
    */
   extend(lock: Lock, ttl: number, callback?: Callback<Lock>): Promise<Lock> {
-    const extending = this.#redlock.extend(lock.held, ttl).then(
+    const extendPromise = this.#redlock.extend(lock.held, ttl).then(
       (held) => {
         lock.held = held;
         return lock;
       },
-      (error) => fail(`Cannot extend lock on resource "${lock.resource}".`, error),
+      (error) => throwLockError(`Cannot extend lock on resource "${lock.resource}".`, error),
     );
-    return nodeify(extending, callback);
+    return nodeify(extendPromise, callback);
   }
 
   /** Does nothing. Close your own connections. */
@@ -192,7 +193,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 }
 
-function fail(message: string, error: unknown): never {
+function throwLockError(message: string, error: unknown): never {
   const { name, code, attempts, message: detail } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
   // Keep the original library's exact message for `timeout`, because callers match it to detect contention.
@@ -210,10 +211,10 @@ export type Callback<T> = (error: Error | null, value?: T) => void;
  */
 function nodeify<T>(promise: Promise<T>, callback: Callback<T> | undefined): Promise<T> {
   if (typeof callback !== "function") return promise;
-  const call = (...result: Parameters<Callback<T>>) => void setTimeout(() => callback(...result), 0);
+  const deferCallback = (...result: Parameters<Callback<T>>) => void setTimeout(() => callback(...result), 0);
   promise.then(
-    (value) => call(null, value),
-    (error) => call(error),
+    (value) => deferCallback(null, value),
+    (error) => deferCallback(error),
   );
   return promise;
 }

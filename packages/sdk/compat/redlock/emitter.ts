@@ -8,33 +8,35 @@ export class ErrorEmitter<Event extends string> {
   readonly addListener: this["on"] = this.on;
   /** Alias for `off`. */
   readonly removeListener: this["off"] = this.off;
-  #entries: { readonly event: Event; readonly listener: Listener; readonly once: boolean }[] = [];
+  #listenerEntries: { readonly event: Event; readonly listener: Listener; readonly once: boolean }[] = [];
 
   /** Adds a listener for server errors. The listener can be async; its own errors are ignored. */
   on(event: Event, listener: Listener): this {
-    this.#entries.push({ event, listener, once: false });
+    this.#listenerEntries.push({ event, listener, once: false });
     return this;
   }
 
   /** Like `on`, but only for the next error. */
   once(event: Event, listener: Listener): this {
-    this.#entries.push({ event, listener, once: true });
+    this.#listenerEntries.push({ event, listener, once: true });
     return this;
   }
 
   /** Removes a listener from the event. */
   off(event: Event, listener: Listener): this {
     // As in Node, remove the most recent registration of a duplicate listener.
-    const removed = this.#entriesFor(event)
+    const removedEntry = this.#entriesFor(event)
       .reverse()
       .find((entry) => entry.listener === listener);
-    this.#entries = this.#entries.filter((entry) => entry !== removed);
+    this.#listenerEntries = this.#listenerEntries.filter((entry) => entry !== removedEntry);
     return this;
   }
 
   /** Removes all listeners, or only those for the given event. */
   removeAllListeners(event?: Event): this {
-    this.#entries = this.#entries.filter((entry) => event !== undefined && entry.event !== event);
+    this.#listenerEntries = this.#listenerEntries.filter(
+      (entry) => event !== undefined && entry.event !== event,
+    );
     return this;
   }
 
@@ -49,13 +51,15 @@ export class ErrorEmitter<Event extends string> {
    * @returns whether there were any listeners.
    */
   emit(event: Event, error: Error): boolean {
-    const matching = this.#entriesFor(event);
-    this.#entries = this.#entries.filter((entry) => !(entry.once && matching.includes(entry)));
-    for (const { listener } of matching) notify(listener, error);
-    return matching.length > 0;
+    const matchingEntries = this.#entriesFor(event);
+    this.#listenerEntries = this.#listenerEntries.filter(
+      (entry) => !(entry.once && matchingEntries.includes(entry)),
+    );
+    for (const { listener } of matchingEntries) notify(listener, error);
+    return matchingEntries.length > 0;
   }
 
   #entriesFor(event: Event) {
-    return this.#entries.filter((entry) => entry.event === event);
+    return this.#listenerEntries.filter((entry) => entry.event === event);
   }
 }

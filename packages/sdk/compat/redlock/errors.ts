@@ -1,7 +1,7 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
 import type { ExecutionStats } from "./held-lock.ts";
 
-export type Attempts = Promise<ExecutionStats>[];
+export type AttemptStats = Promise<ExecutionStats>[];
 
 /** Callers detect contention by matching this exact message, because the original library's errors have no `code`. */
 const BUSY_MESSAGE = "The operation was unable to achieve a quorum during its retry window.";
@@ -40,7 +40,7 @@ export class ExecutionError extends HoldfastError {
  *
  * @throws the underlying error if most failures came from outside this library.
  */
-export function failedVoteError(reasons: readonly Error[], attempts: Attempts): ExecutionError {
+export function failedVoteError(reasons: readonly Error[], attempts: AttemptStats): ExecutionError {
   const codes = reasons.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));
   const isMajority = (code: unknown) => 2 * codes.filter((other) => other === code).length > codes.length;
   if (isMajority("foreign")) throw reasons[codes.indexOf("foreign")];

@@ -27,23 +27,23 @@ export type RedlockAbortSignal = AbortSignal & { error?: Error };
 /** A lock's leases, one per granting server. The lock is held while a majority are valid. */
 export class Holding {
   readonly #leases = new Map<Client, Lease>();
-  readonly #quorum: number;
+  readonly #quorumSize: number;
   readonly #lossController = new AbortController();
   /** Aborts when a lost lease leaves the lock without a majority. The abort reason comes from that lease. */
   readonly signal: RedlockAbortSignal = this.#lossController.signal;
-  #closed = false;
+  #isClosed = false;
 
-  constructor(quorum: number) {
-    this.#quorum = quorum;
+  constructor(quorumSize: number) {
+    this.#quorumSize = quorumSize;
     // Timers can't fire during a long computation, so check for expiration whenever the signal is read.
     guardSignal(this.signal, () => void this.expiresAt());
   }
 
   /** Keeps a Node process alive until the returned function is called. */
   stay(): () => void {
-    const stops = [...this.#leases.values()].map(keepAlive);
+    const keepAliveStops = [...this.#leases.values()].map(keepAlive);
     return () => {
-      for (const stop of stops) stop();
+      for (const stop of keepAliveStops) stop();
     };
   }
 
@@ -55,7 +55,7 @@ export class Holding {
   begin<T>(fn: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
     const [lease] = this.#leases.values();
-    return lease && this.#quorum === 1 ? startCallback(lease, fn) : fn();
+    return lease && this.#quorumSize === 1 ? startCallback(lease, fn) : fn();
   }
 
   get owner(): string {
@@ -68,10 +68,10 @@ export class Holding {
 
   /** After `close`, the lease is released instead. */
   add(client: Client, lease: Lease): void {
-    if (this.#closed) return void releaseAfterCallback(lease);
+    if (this.#isClosed) return void releaseAfterCallback(lease);
     this.#leases.set(client, lease);
     lease.signal.addEventListener("abort", () => {
-      if (this.#closed || this.expiresAt() > 0) return;
+      if (this.#isClosed || this.expiresAt() > 0) return;
       this.signal.error = lease.signal.reason;
       abortWith(this.#lossController, lease.signal.reason);
     });
@@ -79,13 +79,13 @@ export class Holding {
 
   /** When the lock will lose its majority, in milliseconds since the epoch, or 0 if it isn't held. */
   expiresAt(): number {
-    const live = [...this.#leases.values()].filter((lease) => lease.remainingMs() > 0);
-    const expirations = live.map((lease) => lease.expiresAt).sort((a, b) => b - a);
-    return expirations[this.#quorum - 1] ?? 0;
+    const liveLeases = [...this.#leases.values()].filter((lease) => lease.remainingMs() > 0);
+    const expirations = liveLeases.map((lease) => lease.expiresAt).sort((a, b) => b - a);
+    return expirations[this.#quorumSize - 1] ?? 0;
   }
 
   close(): void {
-    this.#closed = true;
+    this.#isClosed = true;
   }
 
   /** Failures are retried in the background. */

@@ -1,15 +1,15 @@
 import { randomFraction, sleep, systemClock } from "../../core/clock.ts";
-import { createLocksFor, type Locks } from "../../core/create-locks.ts";
+import { createLocksForApi, type Locks } from "../../core/create-locks.ts";
 import { invalid } from "../../core/errors.ts";
 import { checkNames } from "../../core/kinds/acquire-all.ts";
 import { checkTtl } from "../../core/lease/options.ts";
-import { nameOf } from "../arguments.ts";
+import { toLockName } from "../arguments.ts";
 import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
-import { type Attempts, ExecutionError, failedVoteError, ResourceLockedError } from "./errors.ts";
+import { type AttemptStats, ExecutionError, failedVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./held-lock.ts";
 import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
-import { collectVotes, majoritySize, type Vote } from "./vote.ts";
+import { collectVotes, majoritySize, type VoteResult } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
 export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./held-lock.ts";
@@ -36,8 +36,8 @@ type Routine<T> = (signal: RedlockAbortSignal) => Promise<T>;
 export class Redlock extends ErrorEmitter<"error"> {
   readonly clients: ReadonlySet<Client>;
   readonly settings: Settings;
-  readonly #locks = new Map<Client, Locks>();
-  readonly #quorum: number;
+  readonly #locksByClient = new Map<Client, Locks>();
+  readonly #quorumSize: number;
 
   /**
    * Creates an instance. Performs no I/O.
@@ -49,12 +49,12 @@ export class Redlock extends ErrorEmitter<"error"> {
     super();
     this.clients = new Set(clients);
     this.settings = parseSettings(settings);
-    this.#quorum = majoritySize(this.clients);
+    this.#quorumSize = majoritySize(this.clients);
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
-      const locks = resolveLocks("Redlock", client, createLocksFor);
+      const locks = resolveLocks("Redlock", client, createLocksForApi);
       if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs a createLocks() client.");
-      this.#locks.set(client, locks);
+      this.#locksByClient.set(client, locks);
     }
   }
 
@@ -138,18 +138,18 @@ export class Redlock extends ErrorEmitter<"error"> {
     settings: Partial<Settings> | undefined,
     renew: boolean,
   ): Promise<Lock> {
-    const names = checkNames(Array.isArray(resources) ? resources.map(nameOf) : resources);
+    const names = checkNames(Array.isArray(resources) ? resources.map(toLockName) : resources);
     checkTtl(duration);
     // With one server, wait in its queue. With multiple servers, retry instead. Otherwise, two clients could each be
     // first in a different server's queue and wait for each other forever.
     const isSingleServer = this.clients.size === 1;
-    let holding = new Holding(this.#quorum);
-    const tryOnce = async (leftMs: number) => {
-      holding = new Holding(this.#quorum);
+    let holding = new Holding(this.#quorumSize);
+    const tryOnce = async (remainingWaitMs: number) => {
+      holding = new Holding(this.#quorumSize);
       const vote = await this.#vote(async (client) => {
-        const locks = this.#locks.get(client) as Locks;
+        const locks = this.#locksByClient.get(client) as Locks;
         const acquire = (waitMs: number) => locks.acquireAll(names, { ttlMs: duration, waitMs, renew });
-        holding.add(client, await tryThenWait(acquire, isSingleServer ? Math.floor(leftMs) : 0));
+        holding.add(client, await tryThenWait(acquire, isSingleServer ? Math.floor(remainingWaitMs) : 0));
       });
       // Leases may have expired while other servers were slow, so check that a majority still holds the lock.
       const won = vote.won && holding.expiresAt() > 0;
@@ -167,27 +167,27 @@ export class Redlock extends ErrorEmitter<"error"> {
   async #retryVote(
     overrides: Partial<Settings> | undefined,
     retryWhenBusy: boolean,
-    tryOnce: (leftMs: number) => Promise<Vote>,
-  ): Promise<Attempts> {
+    tryOnce: (remainingWaitMs: number) => Promise<VoteResult>,
+  ): Promise<AttemptStats> {
     const settings = parseSettings(overrides, this.settings);
     const { retryCount } = settings;
     const startedAt = systemClock.now();
-    const leftMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - startedAt), 0);
-    const attempts: Attempts = [];
+    const getRemainingWaitMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - startedAt), 0);
+    const attempts: AttemptStats = [];
     for (;;) {
-      const { won, reasons, stats } = await tryOnce(leftMs());
+      const { won, reasons, stats } = await tryOnce(getRemainingWaitMs());
       attempts.push(stats);
       if (won) return attempts;
       const error = failedVoteError(reasons, attempts);
       const shouldRetry = retryWhenBusy
         ? retryCount === -1 || attempts.length <= retryCount
-        : error.code === "unavailable" && leftMs() > 0;
+        : error.code === "unavailable" && getRemainingWaitMs() > 0;
       if (!shouldRetry) throw error;
       await sleep(systemClock, retryPauseMs(settings, randomFraction(systemClock)));
     }
   }
 
-  #vote(request: (client: Client) => Promise<void>): Promise<Vote> {
+  #vote(request: (client: Client) => Promise<void>): Promise<VoteResult> {
     return collectVotes(this.clients, request, (error) => this.emit("error", error));
   }
 }
@@ -205,7 +205,7 @@ export class Lock {
   readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
   /** @internal */
   readonly holding: Holding;
-  #replaced = false;
+  #isReplaced = false;
 
   /** @internal Created by `Redlock`. */
   constructor(
@@ -229,7 +229,7 @@ export class Lock {
    * When to stop relying on the lock, in milliseconds since the epoch on the local clock. 0 once the lock has ended.
    */
   get expiration(): number {
-    return this.#replaced ? 0 : this.holding.expiresAt();
+    return this.#isReplaced ? 0 : this.holding.expiresAt();
   }
 
   /** Same as `redlock.release(lock)`. */
@@ -244,7 +244,7 @@ export class Lock {
 
   /** @internal Ends this lock, and returns a new one with the same leases. */
   replace(attempts: ReadonlyArray<Promise<ExecutionStats>>): Lock {
-    this.#replaced = true;
+    this.#isReplaced = true;
     return new Lock(this.redlock, this.resources, attempts, this.holding);
   }
 }

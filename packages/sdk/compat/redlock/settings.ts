@@ -33,8 +33,8 @@ const DEFAULTS: Settings = {
 /** @throws HoldfastError `invalid-argument` for an invalid setting. */
 export function parseSettings(input: Partial<Settings> = {}, defaults: Settings = DEFAULTS): Settings {
   checkKnown(input, Object.keys(DEFAULTS), "setting");
-  const defined = Object.entries(input).filter(([, value]) => value !== undefined && value !== null);
-  const settings = { ...defaults, ...Object.fromEntries(defined) } as Settings;
+  const definedEntries = Object.entries(input).filter(([, value]) => value !== undefined && value !== null);
+  const settings = { ...defaults, ...Object.fromEntries(definedEntries) } as Settings;
   checkAtLeast("retryCount", settings.retryCount, -1);
   checkDelay("retryDelay", settings.retryDelay);
   checkDelay("retryJitter", settings.retryJitter);

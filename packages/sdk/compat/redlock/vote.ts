@@ -2,7 +2,7 @@ import { hasCode } from "../../core/errors.ts";
 import { ResourceLockedError } from "./errors.ts";
 import type { Client, ExecutionStats } from "./held-lock.ts";
 
-export interface Vote {
+export interface VoteResult {
   readonly won: boolean;
   /** Errors from the servers that voted against before the outcome was decided. */
   readonly reasons: readonly Error[];
@@ -21,7 +21,7 @@ export function collectVotes(
   clients: ReadonlySet<Client>,
   request: (client: Client) => Promise<void>,
   onRejection: (error: Error) => void,
-): Promise<Vote> {
+): Promise<VoteResult> {
   const membershipSize = clients.size;
   const quorumSize = majoritySize(clients);
   const votesFor = new Set<Client>();
@@ -34,7 +34,7 @@ export function collectVotes(
   };
   return new Promise((resolveVote) => {
     const stats = new Promise<ExecutionStats>((resolveStats) => {
-      const tally = () => {
+      const tallyVotes = () => {
         const won = votesFor.size >= quorumSize;
         if (won || votesAgainst.size > membershipSize - quorumSize)
           resolveVote({ won, reasons: [...votesAgainst.values()], stats });
@@ -47,7 +47,7 @@ export function collectVotes(
             () => void votesFor.add(client),
             (error) => recordRejection(client, error),
           )
-          .then(tally);
+          .then(tallyVotes);
     });
   });
 }

@@ -5,7 +5,7 @@ import type { Lease } from "../../core/lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../core/limits.ts";
 import { checkName } from "../../core/names.ts";
 import { checkKnown, checkMs } from "../../core/validate.ts";
-import { checkAtLeast, checkDelay, nameOf, totalRetryMs } from "../arguments.ts";
+import { checkAtLeast, checkDelay, toLockName, totalRetryMs } from "../arguments.ts";
 import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
@@ -90,7 +90,7 @@ export class Lock {
    * @throws HoldfastError `invalid-argument` for an invalid ID, client, or number.
    */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
-    checkName(nameOf(id));
+    checkName(toLockName(id));
     this.#locks = resolveLocks("Lock", redis, createMutexesFor);
     this.id = id;
     this.#settings = parseSettings({ lease, retry }, DEFAULTS);
@@ -106,7 +106,7 @@ export class Lock {
     checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
     const { lease: ttlMs, attempts, delay } = parseSettings(config, this.#settings);
     const waitMs = totalRetryMs(attempts - 1, delay);
-    const acquire = (waitMs: number) => this.#locks.acquire(nameOf(this.id), { ttlMs, waitMs });
+    const acquire = (waitMs: number) => this.#locks.acquire(toLockName(this.id), { ttlMs, waitMs });
     try {
       this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
     } catch (error) {
@@ -157,8 +157,8 @@ export class Lock {
   async getStatus(): Promise<LockStatus> {
     // To check the lease, extend it to the time it already has left. That changes nothing, and it only succeeds if the
     // lease is held.
-    const held = this.#lease && (await extendTo(this.#lease, this.#lease.remainingMs()));
-    return held ? "ACQUIRED" : "FREE";
+    const isHeld = this.#lease && (await extendTo(this.#lease, this.#lease.remainingMs()));
+    return isHeld ? "ACQUIRED" : "FREE";
   }
 }
 

@@ -1,7 +1,7 @@
 import { onAbort } from "../abort.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
-import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
-import { ReadAhead } from "./read-ahead.ts";
+import { ChunkQueue, chunkBytes } from "./chunk-queue.ts";
+import { ReadAheadBudget } from "./read-ahead.ts";
 
 // Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
 // ready would keep the server from sending anything, and would starve all timers, including lease renewal. Time alone
@@ -10,7 +10,7 @@ const BATCH_BYTES = 65_536;
 const BATCH_CHUNKS = 128;
 const BATCH_MS = 5;
 /** A full relay polls for room, because a Worker's requests can't wake each other. */
-const POLL_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 
 export interface RelayOptions {
   /** The request's signal. If it has aborted, an unread body that's too large to buffer is discarded. */
@@ -31,13 +31,13 @@ export class BodyRelay {
   readonly #source: ReadableStreamDefaultReader<Uint8Array>;
   readonly #options: RelayOptions;
   /** `undefined` once the body has been canceled or discarded. */
-  #output: ReadableStreamDefaultController<Uint8Array> | undefined;
-  #unread = new ChunkQueue();
-  readonly #readAhead = new ReadAhead();
+  #outputController: ReadableStreamDefaultController<Uint8Array> | undefined;
+  #unreadChunks = new ChunkQueue();
+  readonly #readAhead = new ReadAheadBudget();
   /** Set once the source has nothing left to read, even if `read()` hasn't reported that yet. */
   #hasSourceEnded = false;
   #isReaderWaiting = false;
-  #wake = () => {};
+  #resolveWakeUp = () => {};
   #remainingBytes: number;
   /**
    * The chunk that completes the Content-Length. It's held back, because an HTTP client treats it as the end of the
@@ -47,20 +47,20 @@ export class BodyRelay {
 
   constructor(source: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
     this.#source = source.getReader();
-    const markEnded = () => {
+    const markSourceEnded = () => {
       this.#hasSourceEnded = true;
-      this.#wake();
+      this.#resolveWakeUp();
     };
-    this.#source.closed.then(markEnded, markEnded);
+    this.#source.closed.then(markSourceEnded, markSourceEnded);
     this.#options = options;
     this.#remainingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
     this.body = new ReadableStream<Uint8Array<ArrayBuffer>>(
       {
         start: (output) => {
-          this.#output = output;
+          this.#outputController = output;
         },
         pull: () => {
-          this.#isReaderWaiting = this.#unread.bytes === 0;
+          this.#isReaderWaiting = this.#unreadChunks.bytes === 0;
           if (!this.#isReaderWaiting) this.#sendUnread();
         },
         cancel: (reason) => this.#dropReader(reason),
@@ -71,32 +71,32 @@ export class BodyRelay {
 
   /** Buffers the start of the source, and returns whether it ended within `maxBytes`. If not, call `readSource`. */
   async collect(maxBytes: number): Promise<boolean> {
-    for (let bytes = 0; bytes <= maxBytes; ) {
+    for (let collectedBytes = 0; collectedBytes <= maxBytes; ) {
       const { done, value } = await this.#source.read();
       if (done) return true;
-      bytes += sizeOf(value);
+      collectedBytes += chunkBytes(value);
       this.#forward(value);
     }
     return false;
   }
 
   /**
-   * Aborting `stop` cancels the source.
+   * Aborting `stopSignal` cancels the source.
    *
-   * @throws The source's error, or the abort reason of `stop`.
+   * @throws The source's error, or the abort reason of `stopSignal`.
    */
-  async readSource(stop: AbortSignal): Promise<void> {
+  async readSource(stopSignal: AbortSignal): Promise<void> {
     const cancelSource = () => {
-      this.sourceCleanup = this.#source.cancel(stop.reason).catch(() => {});
+      this.sourceCleanup = this.#source.cancel(stopSignal.reason).catch(() => {});
     };
-    if (stop.aborted) cancelSource();
-    const stopListening = onAbort(stop, cancelSource);
+    if (stopSignal.aborted) cancelSource();
+    const stopListening = onAbort(stopSignal, cancelSource);
     try {
-      do await this.#waitForRoom(stop);
-      while (await this.#readBatch(stop));
+      do await this.#waitForBufferSpace(stopSignal);
+      while (await this.#readBatch(stopSignal));
     } catch (error) {
       // In workerd, canceling a fetched body rejects the pending read with an unrelated AbortError.
-      throw stop.aborted ? stop.reason : error;
+      throw stopSignal.aborted ? stopSignal.reason : error;
     } finally {
       this.#readAhead.end();
       stopListening();
@@ -106,37 +106,43 @@ export class BodyRelay {
   /** Ends the body once its reader has all the chunks. */
   async close(): Promise<void> {
     this.#flushLastChunk();
-    while (this.#unread.bytes > 0) await this.#nextWake();
-    this.#output?.close();
+    while (this.#unreadChunks.bytes > 0) await this.#nextWakeUp();
+    this.#outputController?.close();
   }
 
   /** Ends the body with an error, after the unread chunks. Returns false if there's no reader left to receive it. */
   async fail(error: unknown): Promise<boolean> {
-    while (this.#unread.bytes > 0) await this.#nextWake();
-    this.#output?.error(error);
-    return this.#output !== undefined;
+    while (this.#unreadChunks.bytes > 0) await this.#nextWakeUp();
+    this.#outputController?.error(error);
+    return this.#outputController !== undefined;
   }
 
   /** Returns false at the end of the source. */
-  async #readBatch(stop: AbortSignal): Promise<boolean> {
-    const [maxBytes, deadline] = [this.#unread.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
-    for (let chunks = 0; chunks < BATCH_CHUNKS; chunks++) {
+  async #readBatch(stopSignal: AbortSignal): Promise<boolean> {
+    const [maxBytes, deadline] = [this.#unreadChunks.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
+    for (let chunkCount = 0; chunkCount < BATCH_CHUNKS; chunkCount++) {
       const { done, value } = await this.#source.read();
-      stop.throwIfAborted();
+      stopSignal.throwIfAborted();
       if (done) return false;
-      if (this.#output) this.#forward(value);
-      if (this.#unread.bytes >= maxBytes || systemClock.now() >= deadline) break;
+      if (this.#outputController) this.#forward(value);
+      if (this.#unreadChunks.bytes >= maxBytes || systemClock.now() >= deadline) break;
     }
     return true;
   }
 
   /** Pauses until the reader has caught up, or there's room to read further ahead of it. */
-  async #waitForRoom(stop: AbortSignal): Promise<void> {
+  async #waitForBufferSpace(stopSignal: AbortSignal): Promise<void> {
     const { signal } = this.#options;
-    for (let ms = 0; !this.#output || this.#unread.bytes > 0; ms = POLL_MS) {
-      if (ms > 0 || !this.#hasSourceEnded) await raceTimeout(systemClock, ms, this.#nextWake(), stop, ms > 0);
+    for (
+      let delayMs = 0;
+      !this.#outputController || this.#unreadChunks.bytes > 0;
+      delayMs = POLL_INTERVAL_MS
+    ) {
+      if (delayMs > 0 || !this.#hasSourceEnded)
+        await raceTimeout(systemClock, delayMs, this.#nextWakeUp(), stopSignal, delayMs > 0);
       const isUnclaimed = this.#readAhead.isUnclaimed(this.body);
-      if (this.#readAhead.hasRoom(this.#unread, isUnclaimed) || (isUnclaimed && this.#hasSourceEnded)) return;
+      if (this.#readAhead.hasRoom(this.#unreadChunks, isUnclaimed) || (isUnclaimed && this.#hasSourceEnded))
+        return;
       if (isUnclaimed && signal?.aborted) return this.#discard(signal.reason);
     }
   }
@@ -160,37 +166,37 @@ export class BodyRelay {
     const hasWaitingReader = this.#isReaderWaiting;
     // Clear the flag before `enqueue`, which may call `pull` and set it again.
     this.#isReaderWaiting = false;
-    if (hasWaitingReader) this.#output?.enqueue(chunk);
-    else if (this.#output) this.#unread.push(chunk);
+    if (hasWaitingReader) this.#outputController?.enqueue(chunk);
+    else if (this.#outputController) this.#unreadChunks.push(chunk);
   }
 
   #sendUnread(): void {
-    const chunk = this.#unread.shift();
-    if (this.#unread.bytes === 0) this.#markEmpty();
-    this.#output?.enqueue(chunk);
+    const chunk = this.#unreadChunks.shift();
+    if (this.#unreadChunks.bytes === 0) this.#markQueueEmpty();
+    this.#outputController?.enqueue(chunk);
   }
 
   #discard(reason: unknown): void {
-    this.#output?.error(reason);
+    this.#outputController?.error(reason);
     void this.#dropReader(reason);
   }
 
   #dropReader(reason: unknown): Promise<void> | undefined {
-    this.#output = undefined;
-    this.#unread = new ChunkQueue();
-    this.#markEmpty();
+    this.#outputController = undefined;
+    this.#unreadChunks = new ChunkQueue();
+    this.#markQueueEmpty();
     return this.#options.onCancel(reason);
   }
 
   /** Resolves when the queue becomes empty or the source ends. */
-  #nextWake(): Promise<void> {
+  #nextWakeUp(): Promise<void> {
     return new Promise((resolve) => {
-      this.#wake = resolve;
+      this.#resolveWakeUp = resolve;
     });
   }
 
-  #markEmpty(): void {
+  #markQueueEmpty(): void {
     this.#readAhead.clear();
-    this.#wake();
+    this.#resolveWakeUp();
   }
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
+import { ChunkQueue, chunkBytes } from "./chunk-queue.ts";
 
 /** A run of equal chunks to push, then a number of chunks to take. */
 const steps = fc.array(
@@ -34,7 +34,7 @@ it("ChunkQueue returns chunks unchanged and in order, and reports zero size when
           queue.push(chunkOf(kind, length, i));
         }
         take(shifts);
-        expect(queue.bytes).toBe(expected.reduce((sum, chunk) => sum + sizeOf(chunk), 0));
+        expect(queue.bytes).toBe(expected.reduce((sum, chunk) => sum + chunkBytes(chunk), 0));
       }
       take(expected.length);
       expect([queue.bytes, queue.memoryBytes]).toEqual([0, 0]);

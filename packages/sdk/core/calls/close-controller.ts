@@ -44,11 +44,11 @@ export class CloseController {
     const { signal } = options;
     if (!this.signal || signal === this.signal) return call(options);
     if (!signal) return call({ ...options, signal: this.signal });
-    const combined = combineSignals(signal, this.signal);
+    const combinedAbort = combineSignals(signal, this.signal);
     try {
-      return await call({ ...options, signal: combined.signal });
+      return await call({ ...options, signal: combinedAbort.signal });
     } finally {
-      combined.stop();
+      combinedAbort.stop();
     }
   }
 

@@ -1,4 +1,4 @@
-import { canWorkInBackground, createBackground, warnWithoutWaitUntil } from "../background.ts";
+import { canWorkInBackground, createBackgroundRunner, warnWithoutWaitUntil } from "../background.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { wakeUpChannel } from "../commands/channels.ts";
 import { type Connection, subscribeTo } from "../commands/connection.ts";
@@ -6,12 +6,12 @@ import type { LeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { type Emit, type EventListener, emitter } from "../events.ts";
+import { createEmitter, type Emit, type EventListener } from "../events.ts";
 import { LeaseManager } from "../lease/manager.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
 import type { WaitContext } from "../queue/context.ts";
 import { WakeUpStream } from "../queue/wake-up-stream.ts";
-import { captureContext, isWorkerd, perRequest } from "../request-scope.ts";
+import { captureAsyncContext, isWorkerd, perRequest } from "../request-scope.ts";
 import { chooseNamespace } from "../store/namespace.ts";
 import { defaultClock } from "../store/shared-clock.ts";
 import type { Store, Subscribe } from "../store/store.ts";
@@ -54,8 +54,8 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly commands: Commands;
   readonly subscribe: Subscribe | undefined;
   readonly defaults: ParsedDefaults;
-  readonly closing: CloseController;
-  readonly releases: BackgroundReleases;
+  readonly closeController: CloseController;
+  readonly backgroundReleases: BackgroundReleases;
   canWorkInBackground(): boolean;
   /** The context for waiting and renewing. In a Worker, each request gets its own, with separate streams and timers. */
   readonly current: WaitContext<Commands>;
@@ -64,7 +64,7 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
 export type LocksContext = ClientContext<LockCommands>;
 
 /** Performs no I/O. Assumes option names are already validated. */
-export function createContext<Commands extends LeaseCommands>(
+export function createClientContext<Commands extends LeaseCommands>(
   connection: Connection<Commands>,
   { onEvent, waitUntil, clock = connection.defaultClock ?? systemClock, ...options }: ClientOptions,
 ): ClientContext<Commands> {
@@ -78,15 +78,15 @@ export function createContext<Commands extends LeaseCommands>(
   checkClock(clock);
   for (const [name, fn] of Object.entries({ onEvent, waitUntil }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${name} must be a function.`);
-  const emit = emitter(onEvent);
+  const emit = createEmitter(onEvent);
   const commands = typeof commandsOrFactory === "function" ? commandsOrFactory(emit) : commandsOrFactory;
-  const background = createBackground(apiName, waitUntil);
+  const background = createBackgroundRunner(apiName, waitUntil);
   // Work that's shared between calls runs in the async context where the client was created. In a Worker, that context
   // is captured below instead, once per request.
-  const clientAsyncContext = isWorkerd() ? undefined : captureContext();
-  const current = perRequest((): WaitContext<Commands> => {
+  const clientAsyncContext = isWorkerd() ? undefined : captureAsyncContext();
+  const getWaitContext = perRequest((): WaitContext<Commands> => {
     warnWithoutWaitUntil(apiName, waitUntil);
-    const shared = clientAsyncContext ?? captureContext();
+    const shared = clientAsyncContext ?? captureAsyncContext();
     const manager = new LeaseManager(clock, emit, commands, background, shared);
     const channel = wakeUpChannel(randomToken(clock));
     manager.onHandOver = onHandOver;
@@ -98,30 +98,30 @@ export function createContext<Commands extends LeaseCommands>(
       awaitedNames: new Set(),
       health: {},
       wakeUps: new WakeUpStream(clock, subscribe, channel, {
-        isHolding: () => manager.leases.size > 0,
+        isHoldingLock: () => manager.leases.size > 0,
         shared,
       }),
       channel: subscribe && channel,
       owner,
     };
   });
-  const closing = new CloseController(
+  const closeController = new CloseController(
     () => invalid("this lock client is closed. Create a new one."),
-    async (until) => shutdown(current().manager, until),
+    async (until) => shutdown(getWaitContext().manager, until),
   );
   return {
     clock,
     subscribe,
-    defaults: parseDefaults(options.defaults, closing.signal),
-    closing,
-    releases: new BackgroundReleases(clock),
+    defaults: parseDefaults(options.defaults, closeController.signal),
+    closeController,
+    backgroundReleases: new BackgroundReleases(clock),
     canWorkInBackground: () => canWorkInBackground(waitUntil),
     get commands() {
-      closing.check();
+      closeController.check();
       return commands;
     },
     get current() {
-      return current();
+      return getWaitContext();
     },
   };
 }

@@ -71,24 +71,28 @@ function isNode(): boolean {
  * itself.
  *
  * @param body - The response's body, or a stream with the same content. After this call, use the returned `body`.
- * @param stop - If it aborts, this function stops waiting for the body and leaves the headers unchanged.
+ * @param stopSignal - If it aborts, this function stops waiting for the body and leaves the headers unchanged.
  */
-export async function partsToCopy(response: Response, body: Body, stop: AbortSignal): Promise<ResponseParts> {
-  if (!mayBeDecoded(response) || stop.aborted) return { body, head: response };
+export async function partsToCopy(
+  response: Response,
+  body: Body,
+  stopSignal: AbortSignal,
+): Promise<ResponseParts> {
+  if (!mayBeDecoded(response) || stopSignal.aborted) return { body, head: response };
   const headers = new Headers(response.headers);
   for (const name of ENCODING_HEADERS) headers.delete(name);
   const head = { status: response.status, statusText: response.statusText, headers };
   // Node always decodes, except that older versions don't support zstd.
   if (isNode() && !encodingsOf(response).includes("zstd")) return { body, head };
 
-  const [inspectedBranch, rest] = body.tee();
+  const [inspectedBranch, remainingBranch] = body.tee();
   const reader = inspectedBranch.getReader();
   const cancel = () => void reader.cancel().catch(() => {});
-  const stopListening = onAbort(stop, cancel);
+  const stopListening = onAbort(stopSignal, cancel);
   const wasDecoded = await isDecoded(response, reader).catch(() => false);
   stopListening();
   cancel();
-  return { body: rest, head: wasDecoded && !stop.aborted ? head : response };
+  return { body: remainingBranch, head: wasDecoded && !stopSignal.aborted ? head : response };
 }
 
 async function isDecoded(
@@ -104,8 +108,8 @@ async function isDecoded(
   // For an empty body or an idle event stream, assume it was decoded.
   if (!firstChunk || isText(firstChunk) || magicBytes?.some((byte, index) => firstChunk[index] !== byte))
     return true;
-  const length = Number(response.headers.get("content-length") ?? Number.NaN);
-  return length <= MAX_INSPECT_BYTES && hasDifferentLength(reader, length - firstChunk.length);
+  const contentLength = Number(response.headers.get("content-length") ?? Number.NaN);
+  return contentLength <= MAX_INSPECT_BYTES && hasDifferentLength(reader, contentLength - firstChunk.length);
 }
 
 /** Valid UTF-8 implies a decoded body, because compressed data is practically never valid UTF-8. */
@@ -120,12 +124,12 @@ function isText(bytes: Uint8Array): boolean {
 
 async function hasDifferentLength(
   reader: ReadableStreamDefaultReader<Uint8Array>,
-  length: number,
+  expectedBytes: number,
 ): Promise<boolean> {
-  for (let remaining = length; remaining >= 0; ) {
+  for (let remainingBytes = expectedBytes; remainingBytes >= 0; ) {
     const { done, value } = await reader.read();
-    if (done) return remaining > 0;
-    remaining -= value.length;
+    if (done) return remainingBytes > 0;
+    remainingBytes -= value.length;
   }
   return true;
 }

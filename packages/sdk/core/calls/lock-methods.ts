@@ -4,7 +4,7 @@ import type { Lease } from "../lease/lease.ts";
 import { createNestedLease } from "../lease/nested.ts";
 import {
   type AcquireOptions,
-  checkTryOptions,
+  checkTryAcquireOptions,
   type ParsedOptions,
   parseOptions,
   type RequestOptions,
@@ -13,7 +13,7 @@ import {
 import { acquire, tryAcquire } from "../queue/acquire.ts";
 import { checkObject } from "../validate.ts";
 import type { ClientContext } from "./context.ts";
-import { parseRelease, runToCompletion, runUnderLease } from "./run-under-lease.ts";
+import { parseReleaseMode, runToCompletion, runUnderLease } from "./run-under-lease.ts";
 
 /**
  * The three methods for acquiring a lock. Arguments are validated before any request is sent. `Wait` stands for
@@ -58,8 +58,8 @@ interface ParsedCall {
 
 export function createLockMethods(context: ClientContext, createTarget: CreateTarget): LockVerbs {
   return {
-    acquire: (input) => acquireLock(context, createTarget, input),
-    tryAcquire: (input) => tryAcquireLock(context, createTarget, input),
+    acquire: (inputOptions) => acquireLock(context, createTarget, inputOptions),
+    tryAcquire: (inputOptions) => tryAcquireLock(context, createTarget, inputOptions),
     request: <T>(...args: RequestArguments<RequestOptions, T>) =>
       requestLock(context, createTarget, args, "request(options, fn)"),
   };
@@ -68,20 +68,24 @@ export function createLockMethods(context: ClientContext, createTarget: CreateTa
 export async function acquireLock(
   context: ClientContext,
   createTarget: CreateTarget,
-  input: AcquireOptions | undefined,
+  inputOptions: AcquireOptions | undefined,
 ): Promise<Lease> {
-  return await acquireOrNest(context, parseCall(context, createTarget, input, { isRequest: false }), acquire);
+  return await acquireOrNest(
+    context,
+    parseCall(context, createTarget, inputOptions, { isRequest: false }),
+    acquire,
+  );
 }
 
 export async function tryAcquireLock(
   context: ClientContext,
   createTarget: CreateTarget,
-  input: TryAcquireOptions | undefined,
+  inputOptions: TryAcquireOptions | undefined,
 ): Promise<Lease | null> {
-  if (typeof input === "object" && input !== null) checkTryOptions(input);
+  if (typeof inputOptions === "object" && inputOptions !== null) checkTryAcquireOptions(inputOptions);
   return await acquireOrNest(
     context,
-    parseCall(context, createTarget, input, { isRequest: false }),
+    parseCall(context, createTarget, inputOptions, { isRequest: false }),
     tryAcquire,
   );
 }
@@ -95,24 +99,27 @@ export async function requestLock<T>(
 ): Promise<T> {
   const fn = args.at(-1);
   if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usage}.`);
-  const input = args.length > 1 ? (args[0] as RequestOptions) : undefined;
-  const call = parseCall(context, createTarget, input, { isRequest: true });
-  const release = parseRelease(context, input?.release);
+  const inputOptions = args.length > 1 ? (args[0] as RequestOptions) : undefined;
+  const call = parseCall(context, createTarget, inputOptions, { isRequest: true });
+  const releaseMode = parseReleaseMode(context, inputOptions?.release);
   return await runToCompletion(context, async () =>
-    runUnderLease(context, await acquireOrNest(context, call, acquire), release, fn),
+    runUnderLease(context, await acquireOrNest(context, call, acquire), releaseMode, fn),
   );
 }
 
 function parseCall(
   { defaults }: ClientContext,
   createTarget: CreateTarget,
-  input: (AcquireOptions & { readonly weight?: number }) | undefined,
+  inputOptions: (AcquireOptions & { readonly weight?: number }) | undefined,
   { isRequest }: { readonly isRequest: boolean },
 ): ParsedCall {
-  if (input !== undefined) checkObject(input, "option");
-  const { weight, ...rest } = input ?? {};
+  if (inputOptions !== undefined) checkObject(inputOptions, "option");
+  const { weight, ...rest } = inputOptions ?? {};
   const target = createTarget(weight);
-  return { target, options: parseOptions(input && rest, defaults, isRequest, isRequest ? ["release"] : []) };
+  return {
+    target,
+    options: parseOptions(inputOptions && rest, defaults, isRequest, isRequest ? ["release"] : []),
+  };
 }
 
 /** `acquire` or `tryAcquire` from `queue/acquire.ts`. */
@@ -137,8 +144,8 @@ export function acquireFromStore<Result>(
   options: ParsedOptions,
   acquireFn: AcquireFn<Result>,
 ): Promise<Result> {
-  return context.closing.run(options, (callOptions) =>
-    context.releases.after([target.name], callOptions.signal, () =>
+  return context.closeController.run(options, (callOptions) =>
+    context.backgroundReleases.after([target.name], callOptions.signal, () =>
       acquireFn(context.current, target, callOptions),
     ),
   );

@@ -1,8 +1,8 @@
 import type {
   AcquireArguments,
-  AcquireReplyWithWork,
+  PiggybackAcquireReply,
+  PiggybackReleaseReply,
   ReleaseArguments,
-  ReleaseReplyWithWork,
 } from "../commands/piggyback.ts";
 import { mutex } from "../commands/target.ts";
 import { HoldfastError, invalid } from "../errors.ts";
@@ -16,10 +16,10 @@ import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";
 // Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback.ts`). Used by `update` and
 // `once`.
 
-export type SendAcquireWithWork<T> = (...acquireArgs: AcquireArguments) => Promise<AcquireReplyWithWork<T>>;
-export type SendReleaseWithWork<T> = (...releaseArgs: ReleaseArguments) => Promise<ReleaseReplyWithWork<T>>;
+export type SendPiggybackAcquire<T> = (...acquireArgs: AcquireArguments) => Promise<PiggybackAcquireReply<T>>;
+export type SendPiggybackRelease<T> = (...releaseArgs: ReleaseArguments) => Promise<PiggybackReleaseReply<T>>;
 
-export interface LeaseWithWork<T> {
+export interface PiggybackAcquireResult<T> {
   /** `null` if the work got its result without the lock, or a non-waiting call found the lock busy. */
   readonly lease: HeldLease | null;
   /** The work's result from the last request. */
@@ -37,13 +37,13 @@ class SkippedError extends HoldfastError {
 }
 
 /** The work piggybacks on every acquire request, because any of those requests could be the one that gets the lock. */
-export async function acquireWith<T>(
+export async function acquireWithPiggyback<T>(
   context: ClientContext,
   name: string,
   options: ParsedOptions,
   acquireFn: AcquireFn<HeldLease | null>,
-  send: SendAcquireWithWork<T>,
-): Promise<LeaseWithWork<T>> {
+  send: SendPiggybackAcquire<T>,
+): Promise<PiggybackAcquireResult<T>> {
   let work: T | undefined;
   const sendAcquire: ParsedOptions["sendAcquire"] = async (...acquireArgs) => {
     const reply = await send(...acquireArgs);
@@ -66,9 +66,9 @@ export async function acquireWith<T>(
  *
  * @throws HoldfastError `invalid-argument` if the lease was already released.
  */
-export async function releaseWith<T>(lease: Lease, send: SendReleaseWithWork<T>): Promise<T> {
+export async function releaseWithPiggyback<T>(lease: Lease, send: SendPiggybackRelease<T>): Promise<T> {
   const { name, fence, leaseState } = lease as HeldLease;
-  let reply: ReleaseReplyWithWork<T> | undefined;
+  let reply: PiggybackReleaseReply<T> | undefined;
   await (lease as HeldLease).releaseWith(async (options) => {
     reply = await send({ name, fence }, leaseState.terms.claim, options);
     return reply.wasHeld;
@@ -81,35 +81,35 @@ export async function releaseWith<T>(lease: Lease, send: SendReleaseWithWork<T>)
  * The context of each client whose store runs scripts. The key is the client's `close` function, because all copies of
  * a client share that function.
  */
-const contexts = /* @__PURE__ */ new WeakMap<object, ClientContext>();
+const contextsByClose = /* @__PURE__ */ new WeakMap<object, ClientContext>();
 
-interface Client {
+interface ClosableClient {
   close(): unknown;
 }
 
 /** Lets code that has only the public client send work through it. */
-export function registerWorkContext({ close }: Client, context: ClientContext): void {
-  contexts.set(close, context);
+export function registerPiggybackContext({ close }: ClosableClient, context: ClientContext): void {
+  contextsByClose.set(close, context);
 }
 
 /**
  * Whether work can piggyback on this client's requests. False for lock service clients, quorums, and clients from
  * another copy of this package.
  */
-export function supportsWork(locks: Partial<Client>): boolean {
-  return locks.close !== undefined && contexts.has(locks.close);
+export function supportsPiggyback(locks: Partial<ClosableClient>): boolean {
+  return locks.close !== undefined && contextsByClose.has(locks.close);
 }
 
-/** Check `supportsWork` first. */
-export function tryAcquireWith<T>(
-  { close }: Client,
+/** Check `supportsPiggyback` first. */
+export function tryAcquireWithPiggyback<T>(
+  { close }: ClosableClient,
   name: string,
   options: TryAcquireOptions,
-  send: SendAcquireWithWork<T>,
+  send: SendPiggybackAcquire<T>,
   mayCancel?: Promise<boolean>,
-): Promise<LeaseWithWork<T>> {
-  const context = contexts.get(close) as ClientContext;
-  return acquireWith(
+): Promise<PiggybackAcquireResult<T>> {
+  const context = contextsByClose.get(close) as ClientContext;
+  return acquireWithPiggyback(
     context,
     name,
     { ...parseOptions(options, context.defaults, false), mayCancel },

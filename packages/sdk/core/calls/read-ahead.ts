@@ -13,29 +13,29 @@ const MB = 1_048_576;
 const UNCLAIMED_AFTER_MS = 10_000;
 
 /** Every body can buffer this much, whatever the others are doing. */
-const GUARANTEED_BYTES = 65_536;
+const GUARANTEED_BUFFER_BYTES = 65_536;
 /** Only an unclaimed body is read further ahead than this, which makes it a large body. */
 const SHORT_BODY_BYTES = MB;
-const LARGE_BODY_MEMORY = 33 * MB;
+const MAX_LARGE_BODY_BYTES = 33 * MB;
 
 /** How much all bodies may be using for one to grow. Short unclaimed bodies come first, since they gain the most. */
-const BUDGET = { large: 40 * MB, short: 46 * MB, shortAndUnclaimed: 52 * MB };
+const MEMORY_BUDGET_BYTES = { large: 40 * MB, short: 46 * MB, shortAndUnclaimed: 52 * MB };
 
 /**
  * Nothing tells us when a body is garbage-collected, or when a Worker's request is stopped midway. So a body stops
  * counting this long after its source or its request has ended.
  */
-const FORGET_AFTER_MS = 30_000;
+const STOP_COUNTING_AFTER_MS = 30_000;
 
-const bufferingBodies = /* @__PURE__ */ new Set<ReadAhead>();
+const bufferingBodies = /* @__PURE__ */ new Set<ReadAheadBudget>();
 
 /** One body's share of the budget. It doesn't reference the chunks, so a dropped body can be garbage-collected. */
-export class ReadAhead {
+export class ReadAheadBudget {
   readonly #startedAt = systemClock.now();
-  #endedAt = Number.POSITIVE_INFINITY;
+  #sourceEndedAt = Number.POSITIVE_INFINITY;
   #lastAliveAt = 0;
   #memoryBytes = 0;
-  #heartbeat: unknown;
+  #heartbeatTimer: unknown;
 
   isUnclaimed(body: ReadableStream): boolean {
     return !body.locked && systemClock.now() - this.#startedAt >= UNCLAIMED_AFTER_MS;
@@ -43,17 +43,20 @@ export class ReadAhead {
 
   /** Counts `queue` toward the budget, and returns whether it may grow. */
   hasRoom(queue: ChunkQueue, isUnclaimed: boolean): boolean {
-    if (queue.bytes < GUARANTEED_BYTES) return true;
-    const isShort = queue.bytes < SHORT_BODY_BYTES;
+    if (queue.bytes < GUARANTEED_BUFFER_BYTES) return true;
+    const isShortBody = queue.bytes < SHORT_BODY_BYTES;
     this.#memoryBytes = queue.memoryBytes;
     this.#markAlive();
-    const hasRoom = isShort
-      ? this.#isUsageBelow(isUnclaimed ? BUDGET.shortAndUnclaimed : BUDGET.short, this.#lastAliveAt)
+    const hasRoom = isShortBody
+      ? this.#isUsageBelow(
+          isUnclaimed ? MEMORY_BUDGET_BYTES.shortAndUnclaimed : MEMORY_BUDGET_BYTES.short,
+          this.#lastAliveAt,
+        )
       : isUnclaimed &&
-        queue.memoryBytes < LARGE_BODY_MEMORY &&
-        this.#isUsageBelow(BUDGET.large, this.#startedAt);
+        queue.memoryBytes < MAX_LARGE_BODY_BYTES &&
+        this.#isUsageBelow(MEMORY_BUDGET_BYTES.large, this.#startedAt);
     // Reserve room for the next chunk, or concurrent bodies with large chunks would all take the same room.
-    if (hasRoom) this.#memoryBytes += queue.newestSize;
+    if (hasRoom) this.#memoryBytes += queue.newestEntryBytes;
     return hasRoom;
   }
 
@@ -63,34 +66,34 @@ export class ReadAhead {
    * wait for memory that's probably free.
    */
   end(): void {
-    this.#endedAt = systemClock.now();
-    systemClock.clearTimeout(this.#heartbeat);
+    this.#sourceEndedAt = systemClock.now();
+    systemClock.clearTimeout(this.#heartbeatTimer);
   }
 
   /** Call this when the queue is empty. */
   clear(): void {
-    if (bufferingBodies.delete(this)) systemClock.clearTimeout(this.#heartbeat);
+    if (bufferingBodies.delete(this)) systemClock.clearTimeout(this.#heartbeatTimer);
   }
 
   #markAlive(): void {
     this.#lastAliveAt = systemClock.now();
     // Moving it to the end keeps the set ordered by `lastAliveAt`.
     bufferingBodies.delete(this);
-    for (const oldest of bufferingBodies.add(this)) {
-      if (this.#lastAliveAt - oldest.#lastAliveAt < FORGET_AFTER_MS) break;
-      bufferingBodies.delete(oldest);
+    for (const oldestBody of bufferingBodies.add(this)) {
+      if (this.#lastAliveAt - oldestBody.#lastAliveAt < STOP_COUNTING_AFTER_MS) break;
+      bufferingBodies.delete(oldestBody);
     }
     // Keep counting even if the source goes quiet.
-    systemClock.clearTimeout(this.#heartbeat);
-    this.#heartbeat = backgroundTimer(systemClock, () => this.#markAlive(), FORGET_AFTER_MS / 3);
+    systemClock.clearTimeout(this.#heartbeatTimer);
+    this.#heartbeatTimer = backgroundTimer(systemClock, () => this.#markAlive(), STOP_COUNTING_AFTER_MS / 3);
   }
 
-  /** Whether the bodies whose sources hadn't ended by `since` use less than `limit`. */
-  #isUsageBelow(limit: number, since: number): boolean {
+  /** Whether the bodies whose sources hadn't ended by `activeSince` use less than `limitBytes`. */
+  #isUsageBelow(limitBytes: number, activeSince: number): boolean {
     let usedBytes = 0;
-    for (const other of bufferingBodies) {
-      if (other.#endedAt > since) usedBytes += other.#memoryBytes;
-      if (usedBytes >= limit) return false;
+    for (const otherBody of bufferingBodies) {
+      if (otherBody.#sourceEndedAt > activeSince) usedBytes += otherBody.#memoryBytes;
+      if (usedBytes >= limitBytes) return false;
     }
     return true;
   }

@@ -3,21 +3,21 @@ import { invalid, restoreAbortReason } from "../errors.ts";
 import { keepAlive, releaseAfterCallback } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { getOutermostLease } from "../lease/nested.ts";
-import { checkRelease, type ReleaseMode } from "../lease/options.ts";
+import { checkReleaseMode, type ReleaseMode } from "../lease/options.ts";
 import { startCallback } from "../lease/start-callback.ts";
 import type { ClientContext } from "./context.ts";
 
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
 
 /** @throws HoldfastError `invalid-argument` if the platform would terminate a background release after the response. */
-export function parseRelease(context: ClientContext, value: unknown): ReleaseMode {
-  const release = value === undefined ? context.defaults.release : checkRelease(value);
-  if (release === "background" && !context.canWorkInBackground())
+export function parseReleaseMode(context: ClientContext, value: unknown): ReleaseMode {
+  const releaseMode = value === undefined ? context.defaults.release : checkReleaseMode(value);
+  if (releaseMode === "background" && !context.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
         `Pass waitUntil to the lock client. In a Worker, create the client ${WORKER_WAIT_UNTIL_HINT}.`,
     );
-  return release;
+  return releaseMode;
 }
 
 /**
@@ -25,26 +25,26 @@ export function parseRelease(context: ClientContext, value: unknown): ReleaseMod
  * would stay held.
  */
 export async function runToCompletion<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
-  let end = () => {};
+  let markCallEnded = () => {};
   // Give `background` a separate promise instead of the one `call` returns. Async stack traces only follow promises
   // that nothing else awaits.
   context.current.manager.background(
     new Promise<void>((resolve) => {
-      end = resolve;
+      markCallEnded = resolve;
     }),
     { endsWithCall: true },
   );
   try {
     return await call();
   } finally {
-    end();
+    markCallEnded();
   }
 }
 
 export async function runUnderLease<T>(
   context: ClientContext,
   lease: Lease,
-  release: ReleaseMode,
+  releaseMode: ReleaseMode,
   fn: (lease: Lease) => T | Promise<T>,
 ): Promise<T> {
   const outerLease = getOutermostLease(lease);
@@ -52,9 +52,9 @@ export async function runUnderLease<T>(
   const stopKeepAlive = keepAlive(outerLease);
   // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback. `startCallback`
   // only counts callbacks whose lease will be released, and a nested lease ends without a release.
-  const nestedCallbacks = outerLease === lease ? 0 : 1;
-  outerLease.leaseState.openWork += nestedCallbacks;
-  let awaitsRelease = release !== "background";
+  const nestedCallbackCount = outerLease === lease ? 0 : 1;
+  outerLease.leaseState.openWork += nestedCallbackCount;
+  let awaitsRelease = releaseMode !== "background";
   try {
     // Check here, because `startCallback` doesn't check or extend nested leases.
     outerLease.checkHeld();
@@ -66,8 +66,8 @@ export async function runUnderLease<T>(
     throw restoreAbortReason(error, lease.signal);
   } finally {
     stopKeepAlive();
-    outerLease.leaseState.openWork -= nestedCallbacks;
+    outerLease.leaseState.openWork -= nestedCallbackCount;
     if (awaitsRelease) await releaseAfterCallback(lease);
-    else context.releases.start(lease);
+    else context.backgroundReleases.start(lease);
   }
 }

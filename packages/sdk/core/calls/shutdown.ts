@@ -1,10 +1,10 @@
 import { onAbort } from "../abort.ts";
 import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
-import { RELEASE_WAIT_MS } from "../lease/held-lease.ts";
+import { MAX_RELEASE_WAIT_MS } from "../lease/held-lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import type { LeaseManager } from "../lease/manager.ts";
-import { releaseLater } from "../lease/release.ts";
+import { releaseInBackground } from "../lease/release.ts";
 import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
 
 // How `close()` handles each lease. The deadline is when `until` aborts, or after GRACE_PERIOD_MS if `until` isn't
@@ -14,7 +14,7 @@ import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
 //   nothing we can detect                immediately        immediately
 //   a callback, as in `request`          immediately        the deadline
 //   a follower                           immediately        the deadline
-//   a callback whose result is stored    at the deadline    CLEANUP_MS after the deadline
+//   a callback whose result is stored    at the deadline    CALLBACK_CLEANUP_MS after the deadline
 //
 // These rules are documented in docs/guides/locks.md and must not change. Work that doesn't fit them needs a later
 // `until`.
@@ -24,8 +24,8 @@ import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
  * Deploy).
  */
 const GRACE_PERIOD_MS = 4000;
-const CLEANUP_MS = 500;
-const POLL_MS = 10;
+const CALLBACK_CLEANUP_MS = 500;
+const POLL_INTERVAL_MS = 10;
 
 /** Returns a `clock.now()` timestamp, or `Infinity` while it depends on a signal that hasn't aborted. */
 type GetDeadline = () => number;
@@ -44,13 +44,15 @@ export function closeDeadline(clock: Clock, until: AbortSignal | undefined): Get
 export async function shutdown(manager: LeaseManager, until: AbortSignal | undefined): Promise<void> {
   const { clock } = manager;
   const startedAt = clock.now();
-  const finishBy = closeDeadline(clock, until);
-  const releaseBy = await endLeases(clock, finishBy, manager.leases, (lease) => releaseLater(manager, lease));
+  const getFinishDeadline = closeDeadline(clock, until);
+  const getReleaseDeadline = await endLeases(clock, getFinishDeadline, manager.leases, (lease) =>
+    releaseInBackground(manager, lease),
+  );
   manager.renewer.stopAll();
   // Also wait for cleanup after failed or canceled calls. Those calls didn't return a lease, so their cleanup gets less
   // time, and `close()` doesn't throw if it's unfinished.
   const isCleaningUp = () => manager.cleanUp.size > 0 && clock.now() < startedAt + POST_CALLBACK_WAIT_MS;
-  await waitWhile(clock, releaseBy, () => manager.openReleases > 0 || isCleaningUp());
+  await waitWhile(clock, getReleaseDeadline, () => manager.openReleases > 0 || isCleaningUp());
   if (manager.openReleases > 0)
     throw new HoldfastError("unavailable", "the store didn't respond, so the remaining leases will expire.");
 }
@@ -63,7 +65,7 @@ export async function shutdown(manager: LeaseManager, until: AbortSignal | undef
  */
 export async function endLeases(
   clock: Clock,
-  finishBy: GetDeadline,
+  getFinishDeadline: GetDeadline,
   leases: ReadonlySet<LeaseState>,
   release: (lease: LeaseState) => unknown,
 ): Promise<GetDeadline> {
@@ -74,7 +76,7 @@ export async function endLeases(
     shouldKeep: (lease: LeaseState) => boolean,
     { isTimeUp }: { isTimeUp: boolean },
   ): boolean {
-    let keptAny = false;
+    let keptAnyLease = false;
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
       if (isLeftToAdopter(lease) && !shouldKeep(lease)) continue;
@@ -82,33 +84,33 @@ export async function endLeases(
       // to `lease.followers` when the signal aborts.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (shouldKeep(lease)) {
-        keptAny = true;
+        keptAnyLease = true;
       } else {
         // The holder must stop relying on the lease before the release is sent.
         lease.revoke({ isClosing: true });
         release(lease);
       }
     }
-    return keptAny;
+    return keptAnyLease;
   }
 
-  const releaseIdle = () =>
+  const releaseIdleLeases = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // A running callback gets at least CLEANUP_MS after it's asked to stop, even if the deadline had already passed by
+  // A running callback gets at least CALLBACK_CLEANUP_MS after it's asked to stop, even if the deadline had already passed by
   // then. That can happen when several clients are closed in sequence with the same `until`.
   const needsCleanupTime = (lease: LeaseState) =>
-    lease.storesResult || (lease.openWork > 0 && clock.now() < startedAt + CLEANUP_MS);
-  const releaseCleanedUp = () =>
+    lease.storesResult || (lease.openWork > 0 && clock.now() < startedAt + CALLBACK_CLEANUP_MS);
+  const releaseFinishedLeases = () =>
     releaseExcept((lease) => needsCleanupTime(lease) || isWriting(lease), { isTimeUp: true });
-  releaseIdle();
+  releaseIdleLeases();
   // Let in-flight calls settle: canceled waits leave their queues, and received grants become leases.
-  await sleep(clock, POLL_MS);
-  await waitWhile(clock, finishBy, releaseIdle);
+  await sleep(clock, POLL_INTERVAL_MS);
+  await waitWhile(clock, getFinishDeadline, releaseIdleLeases);
   const finishedAt = clock.now();
-  await waitWhile(clock, () => finishedAt + CLEANUP_MS, releaseCleanedUp);
+  await waitWhile(clock, () => finishedAt + CALLBACK_CLEANUP_MS, releaseFinishedLeases);
   releaseExcept(isWriting, { isTimeUp: true });
   // Allow a round trip for the release, even if a callback ran until the deadline.
-  return () => Math.max(finishBy(), finishedAt + RELEASE_WAIT_MS);
+  return () => Math.max(getFinishDeadline(), finishedAt + MAX_RELEASE_WAIT_MS);
 }
 
 export async function waitWhile(
@@ -116,7 +118,7 @@ export async function waitWhile(
   getDeadline: GetDeadline,
   condition: () => boolean,
 ): Promise<void> {
-  while (clock.now() < getDeadline() && condition()) await sleep(clock, POLL_MS);
+  while (clock.now() < getDeadline() && condition()) await sleep(clock, POLL_INTERVAL_MS);
 }
 
 /**

@@ -1,8 +1,8 @@
-import type { WritingCommands } from "../commands/piggyback.ts";
+import type { RetryReporting } from "../commands/piggyback.ts";
 import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import { requestFailedMessage } from "../store/redact.ts";
-import { releaseWith, type SendReleaseWithWork } from "./piggyback.ts";
+import { releaseWithPiggyback, type SendPiggybackRelease } from "./piggyback.ts";
 
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 
@@ -21,11 +21,11 @@ const LEASE_ENDED_MESSAGE = "the write was retried, but the lease had already en
  * @throws HoldfastError `unknown-outcome` if something may have been written. Any other error means nothing was
  * written.
  */
-export async function writeOnce<T extends { readonly status: string }>(
-  { reportsRetries }: WritingCommands,
+export async function releaseWithWrites<T extends { readonly status: string }>(
+  { reportsRetries }: RetryReporting,
   lease: HeldLease,
   messages: UnknownOutcomeText,
-  send: SendReleaseWithWork<T>,
+  send: SendPiggybackRelease<T>,
 ): Promise<T> {
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
@@ -36,17 +36,17 @@ export async function writeOnce<T extends { readonly status: string }>(
   const onRetry = () => {
     wasRetried = true;
   };
-  const sendOnce: SendReleaseWithWork<T> = (heldLock, claim, options) =>
+  const sendTrackingRetries: SendPiggybackRelease<T> = (heldLock, claim, options) =>
     send(heldLock, claim, { ...options, onRetry });
   let reply: T;
   try {
-    reply = await releaseWith(lease, (...request) =>
-      sendOnce(...request).catch((error) => {
+    reply = await releaseWithPiggyback(lease, (...request) =>
+      sendTrackingRetries(...request).catch((error) => {
         if (!isTooLarge(error)) throw error;
         // Either the request or its reply was too large. If it was the reply, the writes may have succeeded. Retry to
         // find out, because a retry of a completed write gets a short reply.
         onRetry();
-        return sendOnce(...request);
+        return sendTrackingRetries(...request);
       }),
     );
   } catch (error) {

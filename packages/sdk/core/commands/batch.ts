@@ -3,7 +3,7 @@ import { commandRules } from "./redis-commands.ts";
 import { checkSyntax } from "./write-syntax.ts";
 
 /** A transaction's reads or writes, validated and encoded for `lib/batch.lua`. */
-export interface Batch {
+export interface CommandBatch {
   readonly names: readonly string[];
   readonly keys: readonly string[];
   readonly args: readonly string[];
@@ -14,22 +14,22 @@ export type BatchKind = "read" | "write";
 /** A script must finish within Upstash's time limit of about 250 ms. */
 const MAX_COMMANDS = 1000;
 /** Lua passes command arguments on its stack, which is small on some servers. */
-const MAX_COMMAND_LENGTH = 1000;
+const MAX_ARGV_LENGTH = 1000;
 /** ioredis spreads a request into a single function call, and V8 allows about 100,000 arguments. */
 const MAX_TOTAL_ARGUMENTS = 20_000;
 
 /** @throws HoldfastError `invalid-argument` unless a transaction can run these commands. */
-export function parseBatch(kind: BatchKind, commands: unknown): Batch {
+export function parseBatch(kind: BatchKind, commands: unknown): CommandBatch {
   if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
     const example = kind === "read" ? '[["GET", "stock"]]' : '[["DECRBY", "stock", 1]]';
     throw invalid(`a transaction's ${kind}s must be an array of commands, each an array: ${example}.`);
   }
   if (commands.length > MAX_COMMANDS)
     throw invalid(`a transaction allows at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
-  const count = commands.reduce((sum, command) => sum + command.length - 1, 0);
-  if (count > MAX_TOTAL_ARGUMENTS)
+  const totalArguments = commands.reduce((sum, command) => sum + command.length - 1, 0);
+  if (totalArguments > MAX_TOTAL_ARGUMENTS)
     throw invalid(
-      `a transaction's ${kind}s can have at most ${MAX_TOTAL_ARGUMENTS} arguments in total; these have ${count}.`,
+      `a transaction's ${kind}s can have at most ${MAX_TOTAL_ARGUMENTS} arguments in total; these have ${totalArguments}.`,
     );
   const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
   for (const [i, command] of commands.entries()) {
@@ -57,22 +57,22 @@ function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readon
     throw invalid(
       `${label} is ${name}, a write command. Reads may be retried, so have your callback return the write instead.`,
     );
-  const namedLabel = `${label} (${name})`;
-  const argv = [name, ...args.map((arg, i) => toArgString(arg, i + 1, namedLabel))];
-  checkLength(namedLabel, argv, rule.arity);
-  checkSyntax(namedLabel, argv);
+  const commandLabel = `${label} (${name})`;
+  const argv = [name, ...args.map((arg, i) => toArgString(arg, i + 1, commandLabel))];
+  checkArgumentCount(commandLabel, argv, rule.arity);
+  checkSyntax(commandLabel, argv);
   return { argv, isKey: rule.isKey };
 }
 
-function checkLength(label: string, [, ...args]: readonly string[], arity: number): void {
+function checkArgumentCount(label: string, [, ...args]: readonly string[], arity: number): void {
   const minArgs = Math.abs(arity) - 1;
   if (args.length < minArgs || (arity > 0 && args.length > minArgs))
     throw invalid(
       `${label} has ${args.length} arguments, but needs ${minArgs}${arity < 0 ? " or more" : ""}.`,
     );
-  if (args.length >= MAX_COMMAND_LENGTH)
+  if (args.length >= MAX_ARGV_LENGTH)
     throw invalid(
-      `${label} has more than ${MAX_COMMAND_LENGTH - 1} arguments; split it into multiple commands.`,
+      `${label} has more than ${MAX_ARGV_LENGTH - 1} arguments; split it into multiple commands.`,
     );
 }
 

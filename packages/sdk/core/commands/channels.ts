@@ -10,11 +10,11 @@ export function wakeUpChannel(token: string): string {
 
 /** Returns the channel that announces when a latch opens. */
 export function latchChannel(name: string): string {
-  const escaped = name.replace(
+  const escapedName = name.replace(
     /[^A-Za-z0-9-]/g,
     (codeUnit) => `_${codeUnit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-  return `latch:${escaped}`;
+  return `latch:${escapedName}`;
 }
 
 /** Returns the latch name for a channel, or `undefined` if it isn't a latch channel. */

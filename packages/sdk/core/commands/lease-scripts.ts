@@ -4,12 +4,25 @@ import type { Store } from "../store/store.ts";
 import { encodeAcquire } from "./acquire-arguments.ts";
 import { isCommandStore } from "./command-store.ts";
 import type { StoreLeaseCommands } from "./lease-commands.ts";
-import { workScripts } from "./piggyback.ts";
+import { createPiggybackRunner } from "./piggyback.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
-import { createSlotLookup, hasOneSlot, MAX_CHANGED_NAMES, perSlot, withFirstOnSend } from "./slots.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
+import {
+  createSlotLookup,
+  hasOneSlot,
+  MAX_LOCKS_PER_WRITE,
+  requestPerSlot,
+  withFirstOnSend,
+} from "./slots.ts";
+import {
+  type AttemptTerms,
+  type Claim,
+  encodeQueueEntry,
+  mutex,
+  type Target,
+  UNQUEUED_TERMS,
+} from "./target.ts";
 import { valueCommands } from "./value-commands.ts";
 
 /**
@@ -28,9 +41,9 @@ function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
 
 export function leaseCommands(store: Store, namespace: string, emit: Emit): StoreLeaseCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
-  const run = scriptCaller(store, namespace, emit);
-  const values = valueCommands(store, namespace, workScripts(store, namespace, emit, run));
-  return { ...leaseScripts(store, namespace, run), values };
+  const runScript = scriptCaller(store, namespace, emit);
+  const values = valueCommands(store, namespace, createPiggybackRunner(store, namespace, emit, runScript));
+  return { ...leaseScripts(store, namespace, runScript), values };
 }
 
 /** Like `leaseCommands`, but lets bundlers drop the `update` commands. */
@@ -42,7 +55,7 @@ export function leaseCommandsWithoutValues(store: Store, namespace: string, emit
 function leaseScripts(
   store: Store,
   namespace: string,
-  run: ReturnType<typeof scriptCaller>,
+  runScript: ReturnType<typeof scriptCaller>,
 ): StoreLeaseCommands {
   const slotOf = createSlotLookup(store, namespace);
   // The last argument of `encodeQueueEntry` says whether PUBLISH's reply counts all subscribers. In a cluster, the
@@ -52,29 +65,29 @@ function leaseScripts(
 
   const sendPerSlot = <Row extends { readonly name: string }>(
     rows: readonly Row[],
-    request: (names: string[], group: readonly [Row, ...Row[]]) => Promise<number[]>,
+    request: (names: string[], slotGroup: readonly [Row, ...Row[]]) => Promise<number[]>,
   ) => {
     const [firstRow] = rows;
     if (firstRow && rows.length === 1) return request([firstRow.name], [firstRow]);
-    const listNames = (group: readonly Row[]) => group.map(({ name }) => name);
-    return perSlot(
+    const listNames = (slotGroup: readonly Row[]) => slotGroup.map(({ name }) => name);
+    return requestPerSlot(
       store,
       rows,
       ({ name }) => slotOf(name),
-      (group) => request(listNames(group), group),
-      MAX_CHANGED_NAMES,
+      (slotGroup) => request(listNames(slotGroup), slotGroup),
+      MAX_LOCKS_PER_WRITE,
     );
   };
 
   const cancelAll: StoreLeaseCommands["cancelAll"] = async (orphans, options) => {
-    await sendPerSlot(orphans, async (names, group) => {
-      const args = group.flatMap(({ claim, asked }) =>
+    await sendPerSlot(orphans, async (names, slotGroup) => {
+      const args = slotGroup.flatMap(({ claim, asked }) =>
         asked
           ? [asked.target.kind, asked.target.capacity, encodeEntry(asked.target, claim, asked.terms)]
-          : ["", "", encodeEntry(mutex(""), claim, UNQUEUED)],
+          : ["", "", encodeEntry(mutex(""), claim, UNQUEUED_TERMS)],
       );
-      const keys = group.flatMap(({ name, claim }) => cancellationKeys(namespace, [name], claim.attempt));
-      await run(cancelScript, "release", names, args, options, keys);
+      const keys = slotGroup.flatMap(({ name, claim }) => cancellationKeys(namespace, [name], claim.attempt));
+      await runScript(cancelScript, "release", names, args, options, keys);
       return names.map(() => 1);
     });
   };
@@ -86,32 +99,33 @@ function leaseScripts(
       const [{ name }] = request;
       const { keys, args, options } = encodeAcquire(store, namespace, ...request);
       for (let round = 1; ; round++) {
-        const reply = decodeAcquire(await run(acquireScript, "acquire", [name], args, options, keys));
+        const reply = decodeAcquire(await runScript(acquireScript, "acquire", [name], args, options, keys));
         if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
       }
     },
     async extend(leases, options) {
-      const multiOptions = withFirstOnSend(options);
-      return sendPerSlot(leases, async (names, group) => {
-        const args = group.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
-        if (group.some(({ minFence }) => minFence)) args.push(...group.map(({ minFence }) => minFence ?? 0));
-        const coversAllLeases = group.length === leases.length;
-        const reply = await run(
+      const multiRequestOptions = withFirstOnSend(options);
+      return sendPerSlot(leases, async (names, slotGroup) => {
+        const args = slotGroup.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
+        if (slotGroup.some(({ minFence }) => minFence))
+          args.push(...slotGroup.map(({ minFence }) => minFence ?? 0));
+        const coversAllLeases = slotGroup.length === leases.length;
+        const reply = await runScript(
           extendScript,
           "extend",
           names,
           args,
-          coversAllLeases ? options : multiOptions,
+          coversAllLeases ? options : multiRequestOptions,
         );
         return decodeNumbers(reply, names.length, -1);
       });
     },
     async release(leases, { attempt, owner }, options) {
-      const released = await sendPerSlot(leases, async (names, group) => {
-        const args = [attempt, owner, ...group.map((lease) => lease.fence)];
-        return decodeNumbers(await run(releaseScript, "release", names, args, options), names.length);
+      const releaseResults = await sendPerSlot(leases, async (names, slotGroup) => {
+        const args = [attempt, owner, ...slotGroup.map((lease) => lease.fence)];
+        return decodeNumbers(await runScript(releaseScript, "release", names, args, options), names.length);
       });
-      return released.every((result) => result === 1);
+      return releaseResults.every((result) => result === 1);
     },
     takeBack(targets, claim, terms, options) {
       const orphans = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));

@@ -1,4 +1,4 @@
-import { keyPattern, parseName } from "../names.ts";
+import { keyPattern, parseLockName } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import type { NamePage, NameQuery } from "./lock-commands.ts";
 import { decodeStrings } from "./replies.ts";
@@ -11,8 +11,14 @@ export async function listNames(
   { prefix, cursor, limit }: NameQuery,
   options: RunOptions,
 ): Promise<NamePage> {
-  const [next = "0", ...keys] = await scanKeys(store, cursor, keyPattern(namespace, prefix), limit, options);
-  return { names: [...new Set(keys)].map((key) => parseName(namespace, key)), cursor: next };
+  const [nextCursor = "0", ...keys] = await scanKeys(
+    store,
+    cursor,
+    keyPattern(namespace, prefix),
+    limit,
+    options,
+  );
+  return { names: [...new Set(keys)].map((key) => parseLockName(namespace, key)), cursor: nextCursor };
 }
 
 export async function scanKeys(

@@ -1,4 +1,4 @@
-import { buildKeys, checkNamespace, checkPrefixAndCursor, keyPattern, parseName } from "../names.ts";
+import { buildLockKeys, checkNamespace, checkPrefixAndCursor, keyPattern, parseLockName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { checkKnown, checkSignal, checkWhole } from "../validate.ts";
 import { isCommandStore } from "./command-store.ts";
@@ -17,7 +17,7 @@ import {
 } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { listLocksScript } from "./scripts.generated.ts";
-import { createSlotLookup, perSlot } from "./slots.ts";
+import { createSlotLookup, requestPerSlot } from "./slots.ts";
 
 /** Options for `listLocks`. */
 export interface ListLocksOptions {
@@ -74,7 +74,7 @@ export async function listLocks(
 
   const run = scriptCaller(store, namespace, undefined);
   const pattern = keyPattern(namespace, prefix);
-  const toNextCursor = (next: string) => (next === "0" ? undefined : next);
+  const toNextCursor = (scanCursor: string) => (scanCursor === "0" ? undefined : scanCursor);
   if (!store.scan || store.scriptsScan)
     try {
       const runOptions = { signal, retryWhile: () => !store.scan };
@@ -86,12 +86,15 @@ export async function listLocks(
       if (!store.scan || signal?.aborted || (error as Error).name !== "HoldfastError") throw error;
     }
 
-  const [next = "0", ...keys] = await scanKeys(store, cursor, pattern, limit, { signal });
+  const [nextCursor = "0", ...keys] = await scanKeys(store, cursor, pattern, limit, { signal });
   // The scan may match unrelated keys, so keep only those that exactly match the key built from the parsed name.
   const names = [...new Set(keys)]
-    .filter((key) => buildKeys(namespace, parseName(namespace, key))[0] === key)
-    .map((key) => parseName(namespace, key));
-  return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: toNextCursor(next) };
+    .filter((key) => buildLockKeys(namespace, parseLockName(namespace, key))[0] === key)
+    .map((key) => parseLockName(namespace, key));
+  return {
+    locks: await listNamedLocks(store, namespace, names, { signal }),
+    cursor: toNextCursor(nextCursor),
+  };
 }
 
 export async function listNamedLocks(
@@ -102,7 +105,7 @@ export async function listNamedLocks(
 ): Promise<ListedLock[]> {
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
   const run = scriptCaller(store, namespace, undefined);
-  const locks = await perSlot(store, names, createSlotLookup(store, namespace), async (slotNames) => {
+  const locks = await requestPerSlot(store, names, createSlotLookup(store, namespace), async (slotNames) => {
     const page = decodePage(
       namespace,
       await run(listLocksScript, "inspect", slotNames, ["0", "", 1], options),
@@ -114,7 +117,7 @@ export async function listNamedLocks(
 }
 
 /** Columns returned by `list-locks.lua`. `hash` is empty if there's no holder. */
-const COLUMNS = {
+const LISTED_LOCK_COLUMNS = {
   key: decodeString,
   kind: decodeLockKind,
   capacity: decodeInteger,
@@ -133,11 +136,11 @@ const COLUMNS = {
 function decodePage(namespace: string, reply: Reply): { cursor: string; locks: ListedLock[] } {
   const [cursor, now, rows] = decodeList(reply);
   const serverNow = decodeInteger(now);
-  const locks = decodeRows(COLUMNS, rows).flatMap(
+  const locks = decodeRows(LISTED_LOCK_COLUMNS, rows).flatMap(
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.
-      const name = parseName(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
+      const name = parseLockName(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
       const holder = hash !== "" && {
         hash,
         since: Math.floor(fence / 1000),

@@ -6,7 +6,7 @@ import { isCommandStore } from "./command-store.ts";
 import { leaseCommands } from "./lease-scripts.ts";
 import { listNames } from "./list-keys.ts";
 import type { LockCommands, StoreCommands } from "./lock-commands.ts";
-import { workScripts } from "./piggyback.ts";
+import { createPiggybackRunner } from "./piggyback.ts";
 import {
   decodeAcquireAll,
   decodeConvert,
@@ -16,7 +16,7 @@ import {
   decodeList,
   type InspectReply,
 } from "./replies.ts";
-import { checkReadable, isUnreadable, scriptCaller } from "./script-caller.ts";
+import { checkReadable, isUnreadableRecord, scriptCaller } from "./script-caller.ts";
 import {
   acquireAllScript,
   convertScript,
@@ -25,26 +25,31 @@ import {
   latchScript,
   resizeScript,
 } from "./scripts.generated.ts";
-import { detectCrossSlot, perSlot } from "./slots.ts";
+import { detectCrossSlot, requestPerSlot } from "./slots.ts";
 import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
-  const run = scriptCaller(store, namespace, emit);
+  const runScript = scriptCaller(store, namespace, emit);
   const baseCommands = leaseCommands(store, namespace, emit);
   const inspect: LockCommands["inspect"] = async (name, limit, options) =>
-    decodeInspect(await run(inspectScript, "inspect", [name], [limit], options));
+    decodeInspect(await runScript(inspectScript, "inspect", [name], [limit], options));
   return {
     ...baseCommands,
-    transactions: transactionCommands(store, namespace, run, workScripts(store, namespace, emit, run)),
+    transactions: transactionCommands(
+      store,
+      namespace,
+      runScript,
+      createPiggybackRunner(store, namespace, emit, runScript),
+    ),
     async acquireAll(names, claim, terms, options) {
       const crossSlotReply = { status: "apart" } as const;
       if (new Set(names.map(baseCommands.slotOf)).size > 1) return crossSlotReply;
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms)];
       const keys = cancellationKeys(namespace, names, claim.attempt);
       try {
-        const reply = await run(acquireAllScript, "acquire", names, args, options, keys);
+        const reply = await runScript(acquireAllScript, "acquire", names, args, options, keys);
         return decodeAcquireAll(reply, names.length);
       } catch (error) {
         if (detectCrossSlot(store, error)) return crossSlotReply;
@@ -53,26 +58,27 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     },
     convert: async (name, { attempt, owner }, fence, mode, weight, options) =>
       decodeConvert(
-        await run(convertScript, "extend", [name], [attempt, owner, fence, mode, weight], options),
+        await runScript(convertScript, "extend", [name], [attempt, owner, fence, mode, weight], options),
       ),
     resize: async ({ name, kind, capacity }, attempt, options) => {
-      decodeInteger(await run(resizeScript, "extend", [name], [kind, capacity, attempt], options), 1);
+      decodeInteger(await runScript(resizeScript, "extend", [name], [kind, capacity, attempt], options), 1);
     },
     inspect,
     inspectAll: (names, limit, options) =>
-      perSlot(store, names, baseCommands.slotOf, async (slotNames) => {
-        const [first, ...others] = slotNames;
-        if (others.length === 0) return [await inspect(first, limit, options).catch(ignoreUnreadable)];
-        const replies = decodeList(await run(inspectScript, "inspect", slotNames, [limit], options));
+      requestPerSlot(store, names, baseCommands.slotOf, async (slotNames) => {
+        const [firstName, ...otherNames] = slotNames;
+        if (otherNames.length === 0)
+          return [await inspect(firstName, limit, options).catch(ignoreUnreadable)];
+        const replies = decodeList(await runScript(inspectScript, "inspect", slotNames, [limit], options));
         return slotNames.map((name, i) => decodeInspectIfReadable(name, replies[i]));
       }),
     async forceRelease(name, attempt, options, holder) {
       const args = holder === undefined ? [attempt] : [attempt, holder];
-      return decodeFlag(await run(forceReleaseScript, "release", [name], args, options));
+      return decodeFlag(await runScript(forceReleaseScript, "release", [name], args, options));
     },
     async latch(name, { count, keepMs, attempt, n }, options) {
       const args = [count, keepMs, attempt, n, namespacedChannel(namespace, latchChannel(name))];
-      return decodeInteger(await run(latchScript, "latch", [name], args, options), 0, count);
+      return decodeInteger(await runScript(latchScript, "latch", [name], args, options), 0, count);
     },
     list: (query, options) => listNames(store, namespace, query, options),
   };
@@ -89,5 +95,5 @@ function decodeInspectIfReadable(name: string, reply: Reply = null): InspectRepl
 
 /** Ignores errors from unrelated keys or a newer version's records, so they don't fail the whole listing. */
 export function ignoreUnreadable(error: unknown): undefined {
-  if (!isUnreadable(error)) throw error;
+  if (!isUnreadableRecord(error)) throw error;
 }

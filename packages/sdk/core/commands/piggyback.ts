@@ -14,12 +14,12 @@ export type ReleaseArguments = [
 ];
 
 /** Reply to an acquire with piggybacked work. `skipped` means the work got its result without the lock. */
-export interface AcquireReplyWithWork<T> {
+export interface PiggybackAcquireReply<T> {
   readonly lock: AcquireReply | "skipped";
   readonly work: T;
 }
 
-export interface ReleaseReplyWithWork<T> {
+export interface PiggybackReleaseReply<T> {
   readonly wasHeld: boolean;
   readonly work: T;
 }
@@ -35,13 +35,13 @@ export type WriteOnceStatus = (typeof WRITE_ONCE_STATUSES)[number];
 
 export const WRITE_ONCE_STATUSES = ["written", "uncertain", "lost"] as const;
 
-export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"] };
+export type RetryReporting = { readonly reportsRetries: Store["reportsRetries"] };
 
 /**
  * Work piggybacked on an acquire or release to save a round trip. The script runs the acquire or release itself and
  * returns a pair: that operation's reply and the work's result.
  */
-export interface PiggybackWork {
+export interface PiggybackScript {
   readonly script: Script;
   /**
    * Extra keys, in the lock's cluster slot. They follow the lock's five keys and precede an acquire's cancellation key.
@@ -51,28 +51,34 @@ export interface PiggybackWork {
   readonly args: readonly (string | number)[];
 }
 
-export interface WorkScripts {
-  acquire(work: PiggybackWork, ...acquireArgs: AcquireArguments): Promise<AcquireReplyWithWork<Reply>>;
-  release(work: PiggybackWork, ...releaseArgs: ReleaseArguments): Promise<ReleaseReplyWithWork<Reply>>;
+export interface PiggybackRunner {
+  acquire(
+    piggyback: PiggybackScript,
+    ...acquireArgs: AcquireArguments
+  ): Promise<PiggybackAcquireReply<Reply>>;
+  release(
+    piggyback: PiggybackScript,
+    ...releaseArgs: ReleaseArguments
+  ): Promise<PiggybackReleaseReply<Reply>>;
 }
 
-export function workScripts(
+export function createPiggybackRunner(
   store: Store,
   namespace: string,
   emit: Emit,
-  run: ScriptCaller = scriptCaller(store, namespace, emit),
-): WorkScripts {
+  runScript: ScriptCaller = scriptCaller(store, namespace, emit),
+): PiggybackRunner {
   return {
     async acquire({ script, keys, args }, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const encoded = encodeAcquire(store, namespace, ...acquireArgs);
-      const extraKeys = [...keys, ...encoded.keys];
-      const reply = await run(
+      const encodedAcquire = encodeAcquire(store, namespace, ...acquireArgs);
+      const extraKeys = [...keys, ...encodedAcquire.keys];
+      const reply = await runScript(
         script,
         "acquire",
         [name],
-        [...encoded.args, ...args],
-        encoded.options,
+        [...encodedAcquire.args, ...args],
+        encodedAcquire.options,
         extraKeys,
       );
       const [lockReply = null, work = null] = decodeList(reply);
@@ -81,9 +87,16 @@ export function workScripts(
       return { lock: lock[0] === "skipped" ? "skipped" : decodeAcquire(lock), work };
     },
     async release({ script, keys, args }, { name, fence }, { attempt, owner }, options) {
-      const reply = await run(script, "release", [name], [attempt, owner, fence, ...args], options, keys);
-      const [released = null, work = null] = decodeList(reply);
-      return { wasHeld: decodeFlag(released), work };
+      const reply = await runScript(
+        script,
+        "release",
+        [name],
+        [attempt, owner, fence, ...args],
+        options,
+        keys,
+      );
+      const [releaseReply = null, work = null] = decodeList(reply);
+      return { wasHeld: decodeFlag(releaseReply), work };
     },
   };
 }

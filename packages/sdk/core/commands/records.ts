@@ -1,4 +1,4 @@
-import { checkNamespace, keyPattern, parseName } from "../names.ts";
+import { checkNamespace, keyPattern, parseLockName } from "../names.ts";
 import type { Json, LeaseMode } from "../types.ts";
 import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
@@ -82,10 +82,10 @@ export function readRecord(
   const liveHolders = holderInfo.holders
     .filter(({ attempt, expiry }) => attempt !== "-" && Number(expiry) > serverNow)
     .sort((a, b) => Number(a.expiry) - Number(b.expiry));
-  const [first] = liveHolders;
+  const [firstToExpire] = liveHolders;
   const hasWaiter = headTicket !== "-";
   return {
-    name: parseName(namespace, key),
+    name: parseLockName(namespace, key),
     kind,
     capacity: Number(capacity),
     used: holderInfo.overflowWeight + liveHolders.reduce((sum, { weight }) => sum + Number(weight), 0),
@@ -93,19 +93,19 @@ export function readRecord(
     waiting: Number(waiting) + Number(hasWaiter),
     waitingSince: hasWaiter ? Math.floor(Number(headTicket) / 1000) : undefined,
     lastFence: Number(fence),
-    holder: first && {
-      attempt: first.attempt,
-      fence: Number(first.fence),
-      expiresAt: Number(first.expiry),
-      mode: decodeMode(first.mode),
-      metadata: decodeMetadata(first.metadata),
-      renewedAt: findRenewal(record, Number(first.fence)),
+    holder: firstToExpire && {
+      attempt: firstToExpire.attempt,
+      fence: Number(firstToExpire.fence),
+      expiresAt: Number(firstToExpire.expiry),
+      mode: decodeMode(firstToExpire.mode),
+      metadata: decodeMetadata(firstToExpire.metadata),
+      renewedAt: findRenewedAt(record, Number(firstToExpire.fence)),
     },
   };
 }
 
 /** When the lease with this fencing token was last extended (extra-fields.lua). */
-function findRenewal(record: string, fence: number): number | undefined {
+function findRenewedAt(record: string, fence: number): number | undefined {
   const renewals = record.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
   const renewal = renewals.split(" ").find((pair) => pair.startsWith(`${fence}:`));
   return renewal === undefined ? undefined : Number(renewal.split(":")[1]);
@@ -115,9 +115,9 @@ function findRenewal(record: string, fence: number): number | undefined {
  * Parses a shared lock's holders (shared-holders.lua). The record lists only the newest holders individually. For the
  * older ones, it just has their total weight.
  */
-function parseSharedHolders(used: number, closedUntil: number, text: string) {
-  if (text === "-") return { overflowWeight: used, holders: [] };
-  const [header = "", ...rows] = text.split("\x1f");
+function parseSharedHolders(used: number, closedUntil: number, holdersField: string) {
+  if (holdersField === "-") return { overflowWeight: used, holders: [] };
+  const [header = "", ...rows] = holdersField.split("\x1f");
   const [version, storedClosedUntil, , , listedWeight] = header.split(",");
   if (version !== "2") return undefined;
   const overflowWeight = Math.max(used - Number(listedWeight), 0);

@@ -3,32 +3,34 @@
 // - check that a read doesn't modify anything, because reads can be retried.
 // - reject a write with too few arguments up front, before earlier writes are applied.
 
-/** Whether index `at` holds a key. Index 0 is the command name. */
-type IsKey = (index: number, args: readonly string[]) => boolean;
+/** Whether `index` holds a key. Index 0 is the command name. */
+type IsKeyAtIndex = (index: number, args: readonly string[]) => boolean;
 
 export interface CommandRule {
   readonly isRead: boolean;
   /** The argument count, including the command name. As in `COMMAND INFO`, -3 means 3 or more. */
   readonly arity: number;
-  readonly isKey: IsKey;
+  readonly isKey: IsKeyAtIndex;
 }
 
-const noKeys: IsKey = () => false;
-const firstArg: IsKey = (index) => index === 1;
-const firstTwoArgs: IsKey = (index) => index === 1 || index === 2;
-const allArgs: IsKey = (index) => index >= 1;
-const allButFirst: IsKey = (index) => index >= 2;
-const allButLast: IsKey = (index, args) => index >= 1 && index < args.length - 1;
-const everyOther: IsKey = (index) => index % 2 === 1;
-const everyThird: IsKey = (index) => index % 3 === 1;
-const numKeys: IsKey = (index, args) => index >= 2 && index < 2 + Number(args[1]);
-const numKeyPairs: IsKey = (index, args) => index >= 2 && index < 2 + 2 * Number(args[1]) && index % 2 === 0;
-const firstAndNumKeys: IsKey = (index, args) => index === 1 || (index >= 3 && index < 3 + Number(args[2]));
+const noKeys: IsKeyAtIndex = () => false;
+const firstArg: IsKeyAtIndex = (index) => index === 1;
+const firstTwoArgs: IsKeyAtIndex = (index) => index === 1 || index === 2;
+const allArgs: IsKeyAtIndex = (index) => index >= 1;
+const allButFirstArg: IsKeyAtIndex = (index) => index >= 2;
+const allButLastArg: IsKeyAtIndex = (index, args) => index >= 1 && index < args.length - 1;
+const everyOtherArg: IsKeyAtIndex = (index) => index % 2 === 1;
+const everyThirdArg: IsKeyAtIndex = (index) => index % 3 === 1;
+const numKeys: IsKeyAtIndex = (index, args) => index >= 2 && index < 2 + Number(args[1]);
+const numKeyPairs: IsKeyAtIndex = (index, args) =>
+  index >= 2 && index < 2 + 2 * Number(args[1]) && index % 2 === 0;
+const firstAndNumKeys: IsKeyAtIndex = (index, args) =>
+  index === 1 || (index >= 3 && index < 3 + Number(args[2]));
 
 /** A key layout and the commands that use it, as "name:arity". */
-type CommandGroup = readonly [IsKey, string];
+type CommandGroup = readonly [IsKeyAtIndex, string];
 
-const READS: readonly CommandGroup[] = [
+const READ_COMMANDS: readonly CommandGroup[] = [
   [firstArg, "EXPIRETIME:2 PEXPIRETIME:2 PTTL:2 TTL:2 TYPE:2"],
   [firstArg, "BITCOUNT:-2 BITFIELD_RO:-2 BITPOS:-3 DIGEST:2 GET:2 GETBIT:3 GETRANGE:4 STRLEN:2"],
   [firstArg, "HEXISTS:3 HGET:3 HGETALL:2 HKEYS:2 HLEN:2 HMGET:-3 HRANDFIELD:-2 HSCAN:-3 HSTRLEN:3 HVALS:2"],
@@ -41,13 +43,13 @@ const READS: readonly CommandGroup[] = [
   [firstArg, "JSON.ARRINDEX:-4 JSON.ARRLEN:-2 JSON.GET:-2 JSON.OBJKEYS:-2 JSON.OBJLEN:-2 JSON.TYPE:-2"],
   [firstArg, "JSON.RESP:-2 JSON.STRLEN:-2"],
   [firstTwoArgs, "LCS:-3"],
-  [allButLast, "JSON.MGET:-3"],
+  [allButLastArg, "JSON.MGET:-3"],
   [allArgs, "EXISTS:-2 MGET:-2 PFCOUNT:-2 SDIFF:-2 SINTER:-2 SUNION:-2"],
   [numKeys, "SINTERCARD:-3 ZDIFF:-3 ZINTER:-3 ZINTERCARD:-3 ZUNION:-3"],
   [noKeys, "TIME:1"],
 ];
 
-const WRITES: readonly CommandGroup[] = [
+const WRITE_COMMANDS: readonly CommandGroup[] = [
   [firstArg, "EXPIRE:-3 EXPIREAT:-3 PERSIST:2 PEXPIRE:-3 PEXPIREAT:-3"],
   [firstArg, "APPEND:3 BITFIELD:-2 DECR:2 DECRBY:3 GETDEL:2 GETEX:-2 GETSET:3 INCR:2 INCRBY:3 INCRBYFLOAT:3"],
   [firstArg, "DELEX:-2 DELIFEQ:3 INCREX:-2 PSETEX:4 SET:-3 SETBIT:4 SETEX:4 SETNX:3 SETRANGE:4"],
@@ -63,9 +65,9 @@ const WRITES: readonly CommandGroup[] = [
   [firstArg, "JSON.FORGET:-2 JSON.NUMMULTBY:4"],
   [firstTwoArgs, "COPY:-3 GEOSEARCHSTORE:-8 LMOVE:5 RENAME:3 RENAMENX:3 RPOPLPUSH:3 SMOVE:4 ZRANGESTORE:-5"],
   [allArgs, "DEL:-2 PFMERGE:-2 SDIFFSTORE:-3 SINTERSTORE:-3 SUNIONSTORE:-3 UNLINK:-2"],
-  [allButFirst, "BITOP:-4"],
-  [everyOther, "MSET:-3 MSETNX:-3"],
-  [everyThird, "JSON.MSET:-4"],
+  [allButFirstArg, "BITOP:-4"],
+  [everyOtherArg, "MSET:-3 MSETNX:-3"],
+  [everyThirdArg, "JSON.MSET:-4"],
   [numKeyPairs, "MSETEX:-4"],
   [numKeys, "LMPOP:-4 ZMPOP:-4"],
   [firstAndNumKeys, "ZDIFFSTORE:-4 ZINTERSTORE:-4 ZUNIONSTORE:-4"],
@@ -73,12 +75,12 @@ const WRITES: readonly CommandGroup[] = [
   [noKeys, "PUBLISH:3"],
 ];
 
-let rules: ReadonlyMap<string, CommandRule> | undefined;
+let cachedRules: ReadonlyMap<string, CommandRule> | undefined;
 
 /** Rules keyed by uppercase command name. */
 export function commandRules(): ReadonlyMap<string, CommandRule> {
-  rules ??= new Map([...listRules(READS, true), ...listRules(WRITES, false)]);
-  return rules;
+  cachedRules ??= new Map([...listRules(READ_COMMANDS, true), ...listRules(WRITE_COMMANDS, false)]);
+  return cachedRules;
 }
 
 function listRules(groups: readonly CommandGroup[], isRead: boolean): [string, CommandRule][] {

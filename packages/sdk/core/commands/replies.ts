@@ -107,44 +107,44 @@ export interface InspectReply {
 }
 
 export function decodeAcquire(reply: Reply): AcquireReply {
-  const { length, 0: status, 1: a, 2: b, 3: c, 4: d } = decodeList(reply);
+  const { length, 0: status, 1: field1, 2: field2, 3: field3, 4: field4 } = decodeList(reply);
   if (status === "ended") return { status };
   if (length !== 5) throw malformedReplyError();
   if (status === "granted")
     return {
       status,
-      fence: decodeFence(a),
-      remainingMs: decodeDuration(b),
-      owner: decodeString(c),
-      serverNow: decodeInteger(d),
+      fence: decodeFence(field1),
+      remainingMs: decodeDuration(field2),
+      owner: decodeString(field3),
+      serverNow: decodeInteger(field4),
     };
   if (status !== "held" && status !== "full" && status !== "queued") throw malformedReplyError();
   return {
     status,
-    freeInMs: decodeInteger(a),
-    heldForMs: decodeInteger(b),
-    place: decodeInteger(c),
-    serverNow: decodeInteger(d),
+    freeInMs: decodeInteger(field1),
+    heldForMs: decodeInteger(field2),
+    place: decodeInteger(field3),
+    serverNow: decodeInteger(field4),
   };
 }
 
-export function decodeAcquireAll(reply: Reply, count: number): AcquireAllReply {
-  const [status, a, b, c, ...rest] = decodeList(reply);
+export function decodeAcquireAll(reply: Reply, lockCount: number): AcquireAllReply {
+  const [status, field1, field2, field3, ...rest] = decodeList(reply);
   if (status === "ended") return { status };
-  if (status === "granted" && rest.length === count)
+  if (status === "granted" && rest.length === lockCount)
     return {
       status,
-      remainingMs: decodeDuration(a),
-      owner: decodeString(b),
-      serverNow: decodeInteger(c),
+      remainingMs: decodeDuration(field1),
+      owner: decodeString(field2),
+      serverNow: decodeInteger(field3),
       fences: rest.map(decodeFence),
     };
   if (status !== "held" || rest.length !== 1) throw malformedReplyError();
   return {
     status,
-    blocked: decodeInteger(a) - 1,
-    freeInMs: decodeInteger(b),
-    heldForMs: decodeInteger(c),
+    blocked: decodeInteger(field1) - 1,
+    freeInMs: decodeInteger(field2),
+    heldForMs: decodeInteger(field3),
     serverNow: decodeInteger(rest[0]),
   };
 }
@@ -196,9 +196,9 @@ export function decodeInspect(reply: Reply): InspectReply {
   return decodeRow(INSPECT_COLUMNS, decodeList(reply));
 }
 
-export function decodeNumbers(reply: Reply, count: number, min = 0): number[] {
+export function decodeNumbers(reply: Reply, expectedCount: number, min = 0): number[] {
   const items = decodeList(reply);
-  if (items.length !== count) throw malformedReplyError();
+  if (items.length !== expectedCount) throw malformedReplyError();
   return items.map((value) => decodeInteger(value, min, DAY_MS));
 }
 
@@ -261,20 +261,22 @@ export function decodeInteger(
 }
 
 /** Column decoders, in reply order. */
-type Columns = Readonly<Record<string, (value: Reply | undefined) => unknown>>;
-type Row<C extends Columns> = { readonly [Name in keyof C]: ReturnType<C[Name]> };
+type ColumnDecoders = Readonly<Record<string, (value: Reply | undefined) => unknown>>;
+type DecodedRow<C extends ColumnDecoders> = { readonly [Name in keyof C]: ReturnType<C[Name]> };
 
-function decodeRow<C extends Columns>(columns: C, row: readonly Reply[]): Row<C> {
+function decodeRow<C extends ColumnDecoders>(columns: C, row: readonly Reply[]): DecodedRow<C> {
   return Object.fromEntries(
     Object.entries(columns).map(([name, decode], i) => [name, decode(row[i])]),
-  ) as Row<C>;
+  ) as DecodedRow<C>;
 }
 
-export function decodeRows<C extends Columns>(columns: C, reply: Reply | undefined): Row<C>[] {
+export function decodeRows<C extends ColumnDecoders>(columns: C, reply: Reply | undefined): DecodedRow<C>[] {
   const items = decodeList(reply);
-  const width = Object.keys(columns).length;
-  if (items.length % width !== 0) throw malformedReplyError();
-  return Array.from({ length: items.length / width }, (_, i) => decodeRow(columns, items.slice(i * width)));
+  const columnCount = Object.keys(columns).length;
+  if (items.length % columnCount !== 0) throw malformedReplyError();
+  return Array.from({ length: items.length / columnCount }, (_, i) =>
+    decodeRow(columns, items.slice(i * columnCount)),
+  );
 }
 
 export function decodeList(reply: Reply | undefined): readonly Reply[] {

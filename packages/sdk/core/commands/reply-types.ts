@@ -13,13 +13,13 @@ export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, 
  * `transaction`, uses `Reply[]`.
  */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  // `KindOf` selects one of these two properties. This lookup is needed because generic code can't assign a value
+  // `CommandListKind` selects one of these two properties. This lookup is needed because generic code can't assign a value
   // directly to a mapped or conditional type.
   any: Reply[];
-  known: { -readonly [At in keyof Commands]: ReplyTo<Commands[At]> };
-}[KindOf<Commands>];
+  known: { -readonly [Index in keyof Commands]: ReplyTo<Commands[Index]> };
+}[CommandListKind<Commands>];
 
-type KindOf<Commands> = Commands extends unknown
+type CommandListKind<Commands> = Commands extends unknown
   ? RedisCommand[] extends Commands
     ? "any"
     : "known"
@@ -34,50 +34,56 @@ type ReplyByName<Name, Args extends readonly unknown[]> = Name extends keyof Rea
   ? ReadReplies<Args>[Name]
   : Reply;
 
-type OnePer<Items, Value> = { -readonly [At in keyof Items]: Value };
-type AfterKey<Args> = Args extends readonly [unknown, ...infer Rest] ? Rest : unknown[];
+type TupleOfSameLength<Items, Value> = { -readonly [Index in keyof Items]: Value };
+type ArgsAfterKey<Args> = Args extends readonly [unknown, ...infer Rest] ? Rest : unknown[];
 
-/** `Plain` for a command with just the `Required` arguments, and `WithOptions` for one with more. */
-type ByLength<
+/** `PlainReply` for a command with just the `RequiredArgs` arguments, and `ReplyWithOptions` for one with more. */
+type ReplyByArgCount<
   Args extends readonly unknown[],
-  Required extends unknown[],
-  Plain,
-  WithOptions,
-> = Args extends Required
-  ? Plain
-  : Args extends [...Required, unknown, ...unknown[]]
-    ? WithOptions
-    : Plain | WithOptions;
+  RequiredArgs extends unknown[],
+  PlainReply,
+  ReplyWithOptions,
+> = Args extends RequiredArgs
+  ? PlainReply
+  : Args extends [...RequiredArgs, unknown, ...unknown[]]
+    ? ReplyWithOptions
+    : PlainReply | ReplyWithOptions;
 
-type Key = [key: unknown];
-type KeyAndItem = [key: unknown, item: unknown];
+type KeyArgs = [key: unknown];
+type KeyAndItemArgs = [key: unknown, item: unknown];
 
 /** RESP2 replies, as scripts receive them: scores are strings, and hashes are flat lists of fields and values. */
-type ReadReplies<Args extends readonly unknown[]> = Record<NumberRead, number> &
+type ReadReplies<Args extends readonly unknown[]> = Record<NumberReplyCommand, number> &
   Record<"GET" | "HGET" | "LINDEX" | "ZSCORE" | "GEODIST" | "DIGEST" | "JSON.GET", string | null> &
   Record<"GETRANGE" | "TYPE", string> &
-  Record<ListRead, string[]> &
-  Record<"HMGET" | "ZMSCORE" | "GEOHASH", OnePer<AfterKey<Args>, string | null>> &
+  Record<ListReplyCommand, string[]> &
+  Record<"HMGET" | "ZMSCORE" | "GEOHASH", TupleOfSameLength<ArgsAfterKey<Args>, string | null>> &
   Record<"HSCAN" | "SSCAN" | "ZSCAN", [cursor: string, items: string[]]> &
   Record<"XRANGE" | "XREVRANGE", [id: string, fieldsAndValues: string[]][]> &
   Record<"BITFIELD_RO" | "HEXPIRETIME" | "HPEXPIRETIME" | "HPTTL" | "HTTL", number[]> &
-  Record<"HRANDFIELD" | "SRANDMEMBER" | "ZRANDMEMBER", ByLength<Args, Key, string | null, string[]>> &
-  Record<"ZRANK" | "ZREVRANK", ByLength<Args, KeyAndItem, number, [rank: number, score: string]> | null> & {
-    GEOPOS: OnePer<AfterKey<Args>, [longitude: string, latitude: string] | null>;
-    LPOS: ByLength<Args, KeyAndItem, number, number | number[]> | null;
-    MGET: OnePer<Args, string | null>;
-    SMISMEMBER: OnePer<AfterKey<Args>, number>;
+  Record<
+    "HRANDFIELD" | "SRANDMEMBER" | "ZRANDMEMBER",
+    ReplyByArgCount<Args, KeyArgs, string | null, string[]>
+  > &
+  Record<
+    "ZRANK" | "ZREVRANK",
+    ReplyByArgCount<Args, KeyAndItemArgs, number, [rank: number, score: string]> | null
+  > & {
+    GEOPOS: TupleOfSameLength<ArgsAfterKey<Args>, [longitude: string, latitude: string] | null>;
+    LPOS: ReplyByArgCount<Args, KeyAndItemArgs, number, number | number[]> | null;
+    MGET: TupleOfSameLength<Args, string | null>;
+    SMISMEMBER: TupleOfSameLength<ArgsAfterKey<Args>, number>;
     TIME: [seconds: string, microseconds: string];
   };
 
-type NumberRead =
+type NumberReplyCommand =
   | ("EXISTS" | "EXPIRETIME" | "PEXPIRETIME" | "PTTL" | "TTL")
   | ("BITCOUNT" | "BITPOS" | "GETBIT" | "STRLEN" | "PFCOUNT")
   | ("HEXISTS" | "HLEN" | "HSTRLEN" | "LLEN" | "XLEN")
   | ("SCARD" | "SINTERCARD" | "SISMEMBER")
   | ("ZCARD" | "ZCOUNT" | "ZINTERCARD" | "ZLEXCOUNT");
 
-type ListRead =
+type ListReplyCommand =
   | ("HGETALL" | "HKEYS" | "HVALS" | "LRANGE")
   | ("SDIFF" | "SINTER" | "SMEMBERS" | "SUNION")
   | ("ZDIFF" | "ZINTER" | "ZUNION")

@@ -1,11 +1,11 @@
 import { HoldfastError, recaptureStack, withLockNames } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
-import { buildKeys } from "../names.ts";
+import { buildLockKeys } from "../names.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { decodeInteger, decodeKind } from "./replies.ts";
 
 /**
- * Runs a script on the named locks' keys, followed by `moreKeys`. Rejects if a name belongs to another kind of lock or
+ * Runs a script on the named locks' keys, followed by `extraKeys`. Rejects if a name belongs to another kind of lock or
  * to other data.
  */
 export type ScriptCaller = (
@@ -22,7 +22,7 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
   return async (script, during, names, args, options, extraKeys = []) => {
     // This is a hot path, and `flatMap` is slow.
     const keys: string[] = [];
-    for (const name of names) keys.push(...buildKeys(namespace, name));
+    for (const name of names) keys.push(...buildLockKeys(namespace, name));
     for (const key of extraKeys) keys.push(key);
     let reply: Reply;
     try {
@@ -65,7 +65,7 @@ export function newerVersionError(subject: string): HoldfastError {
   );
 }
 
-export function isUnreadable(error: unknown): boolean {
+export function isUnreadableRecord(error: unknown): boolean {
   const { code, message = "" } = (error ?? {}) as Partial<HoldfastError>;
   return code === "kind-mismatch" || (code === "refused" && message.includes(NEWER_VERSION_TEXT));
 }
@@ -85,11 +85,11 @@ export function kindMismatchError(
   name: string | undefined,
   [, kind, capacity]: readonly Reply[],
 ): HoldfastError {
-  const usage = kind
+  const usageText = kind
     ? `as a ${decodeKind(kind)} of capacity ${decodeInteger(capacity)}`
     : "by something that is not a lock";
   return new HoldfastError(
     "kind-mismatch",
-    `${JSON.stringify(name)} is in use ${usage}; choose another name or namespace.`,
+    `${JSON.stringify(name)} is in use ${usageText}; choose another name or namespace.`,
   );
 }

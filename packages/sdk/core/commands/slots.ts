@@ -1,4 +1,4 @@
-import { buildKeys } from "../names.ts";
+import { buildLockKeys } from "../names.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
 /** Returns a lock's slot. One script can operate on multiple locks in the same slot. */
@@ -13,7 +13,7 @@ const shardedStores = new WeakSet<Store>();
 
 export function createSlotLookup(store: Store, namespace: string): SlotOf {
   return (name) =>
-    store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (shardedStores.has(store) ? name : 0);
+    store.slotOf?.(buildLockKeys(namespace, name)[0] as string) ?? (shardedStores.has(store) ? name : 0);
 }
 
 /** Whether all locks are in one slot, as far as we know. */
@@ -44,19 +44,19 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T
  * Maximum locks per script, to stay within Upstash's time limit of about 250 ms. The limit is lower for scripts that
  * modify locks, because a change may require a handover, which takes about twice as long as a read.
  */
-export const MAX_CHANGED_NAMES = 50;
-const MAX_READ_NAMES = 100;
+export const MAX_LOCKS_PER_WRITE = 50;
+const MAX_LOCKS_PER_READ = 100;
 
 /**
  * Sends one request per slot with up to `maxRows` rows each, falling back to one request per row after a cross-slot
  * error. Returns results in the order of `rows`.
  */
-export async function perSlot<Row, T>(
+export async function requestPerSlot<Row, T>(
   store: Store,
   rows: readonly Row[],
   slotOf: (row: Row) => unknown,
   request: (group: readonly [Row, ...Row[]]) => Promise<readonly T[]>,
-  maxRows: number = MAX_READ_NAMES,
+  maxRows: number = MAX_LOCKS_PER_READ,
 ): Promise<T[]> {
   const results = new Map<Row, T>();
   const send = async (group: readonly Row[]): Promise<unknown> => {

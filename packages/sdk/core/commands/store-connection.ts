@@ -1,5 +1,5 @@
 import { invalid } from "../errors.ts";
-import { type EventListener, emitter } from "../events.ts";
+import { createEmitter, type EventListener } from "../events.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store, Subscribe } from "../store/store.ts";
 import { checkKnown } from "../validate.ts";
@@ -43,7 +43,11 @@ export function storeConnection(
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
   // Omit `cancelAll`, which batches attempts. A service that rewrites attempt IDs and owner tokens needs a separate
   // command for each attempt.
-  const { cancelAll: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
+  const {
+    cancelAll: _,
+    values: _values,
+    ...commands
+  } = lockCommands(store, namespace, createEmitter(onEvent));
   return {
     commands,
     subscribe: subscribeTo(store, namespace),

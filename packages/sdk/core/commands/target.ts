@@ -19,10 +19,10 @@ const TOKEN_LENGTH = 22;
  * slow, so one call for multiple tokens is faster.
  */
 export function randomToken(clock: Clock, count = 1): string {
-  let text = "";
+  let token = "";
   const bytes = clock.randomBytes(count * TOKEN_LENGTH);
-  for (let i = 0; i < count * TOKEN_LENGTH; i++) text += ALPHABET[(bytes[i] as number) & 63];
-  return text;
+  for (let i = 0; i < count * TOKEN_LENGTH; i++) token += ALPHABET[(bytes[i] as number) & 63];
+  return token;
 }
 
 /** The kinds of locks. They differ in capacity and in whether leases can share a lock. */
@@ -58,7 +58,7 @@ export interface AttemptTerms {
   readonly nonce: string;
 }
 
-export const UNQUEUED: AttemptTerms = {
+export const UNQUEUED_TERMS: AttemptTerms = {
   ttlMs: 0,
   metadata: "",
   lockDelayMs: 0,

@@ -1,17 +1,17 @@
 import { invalid, withLockNames } from "../errors.ts";
-import { buildKeys, cancellationKeys, receiptKey } from "../names.ts";
+import { buildLockKeys, cancellationKeys, receiptKey } from "../names.ts";
 import { redact } from "../store/redact.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { type Batch, type BatchKind, parseBatch } from "./batch.ts";
+import { type BatchKind, type CommandBatch, parseBatch } from "./batch.ts";
 import {
   type AcquireArguments,
-  type AcquireReplyWithWork,
+  type PiggybackAcquireReply,
+  type PiggybackReleaseReply,
+  type PiggybackRunner,
   type ReleaseArguments,
-  type ReleaseReplyWithWork,
-  type WorkScripts,
+  type RetryReporting,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
-  type WritingCommands,
 } from "./piggyback.ts";
 import {
   type AcquireAllReply,
@@ -49,21 +49,21 @@ export type BatchResult = { readonly status: "done"; readonly replies: Reply[] }
 export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?: Reply[] } | BatchFailure;
 
 /** Idempotent commands for `transaction`. */
-export interface TransactionCommands extends WritingCommands {
+export interface TransactionCommands extends RetryReporting {
   /**
    * Sends no request.
    *
    * @throws HoldfastError `invalid-argument` if a single script can't run the commands under these locks.
    */
-  prepare(kind: BatchKind, commands: unknown, names: readonly string[]): Batch;
+  prepare(kind: BatchKind, commands: unknown, names: readonly string[]): CommandBatch;
   /** Like `acquire`, but also runs the reads if the lock is acquired. Otherwise, `work` is `undefined`. */
   begin(
-    reads: Batch,
+    reads: CommandBatch,
     ...acquireArgs: AcquireArguments
-  ): Promise<AcquireReplyWithWork<BatchResult | undefined>>;
+  ): Promise<PiggybackAcquireReply<BatchResult | undefined>>;
   /** Like `begin`, for `acquireAll`. */
   beginAll(
-    reads: Batch,
+    reads: CommandBatch,
     names: readonly string[],
     claim: Claim,
     terms: AttemptTerms,
@@ -71,17 +71,17 @@ export interface TransactionCommands extends WritingCommands {
   ): Promise<{ readonly lock: AcquireAllReply; readonly work: BatchResult | undefined }>;
   /** Runs the writes and releases the lease, provided it's unexpired and still holds every lock. */
   commit(
-    writes: Batch,
+    writes: CommandBatch,
     names: readonly string[],
     ...releaseArgs: ReleaseArguments
-  ): Promise<ReleaseReplyWithWork<CommitResult>>;
+  ): Promise<PiggybackReleaseReply<CommitResult>>;
 }
 
 export function transactionCommands(
   store: Store,
   namespace: string,
-  run: ScriptCaller,
-  scripts: WorkScripts,
+  runScript: ScriptCaller,
+  piggybackRunner: PiggybackRunner,
 ): TransactionCommands {
   /** A cluster behind a single endpoint can't be detected until a request fails. */
   const mapCrossSlotError = <T>(names: readonly string[], request: Promise<T>) =>
@@ -95,13 +95,13 @@ export function transactionCommands(
       const batch = parseBatch(kind, commands);
       for (const key of batch.keys) checkValueKey(namespace, key);
       if (!store.slotOf) return batch;
-      const keys = [...names.map((name) => buildKeys(namespace, name)[0] as string), ...batch.keys];
+      const keys = [...names.map((name) => buildLockKeys(namespace, name)[0] as string), ...batch.keys];
       if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw crossSlotError(names);
       return batch;
     },
     async begin(reads, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const request = scripts.acquire({ script: beginTransactionScript, ...reads }, ...acquireArgs);
+      const request = piggybackRunner.acquire({ script: beginTransactionScript, ...reads }, ...acquireArgs);
       const { lock, work } = await mapCrossSlotError([name], request);
       const isGranted = lock !== "skipped" && lock.status === "granted";
       return { lock, work: isGranted ? decodeReads(reads, work) : undefined };
@@ -109,7 +109,7 @@ export function transactionCommands(
     async beginAll(reads, names, claim, terms, options) {
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
       const keys = [...reads.keys, ...cancellationKeys(namespace, names, claim.attempt)];
-      const request = run(beginTransactionAllScript, "acquire", names, args, options, keys);
+      const request = runScript(beginTransactionAllScript, "acquire", names, args, options, keys);
       const [lockReply, work] = decodeList(await mapCrossSlotError(names, request));
       checkReadable(names, decodeList(lockReply));
       const lock = decodeAcquireAll(decodeList(lockReply), names.length);
@@ -118,7 +118,7 @@ export function transactionCommands(
     async commit(writes, names, { name, fence }, { attempt, owner }, options) {
       const args = [attempt, owner, fence, names.length, ...writes.args];
       const keys = [...writes.keys, receiptKey(namespace, name, attempt)];
-      const request = run(commitTransactionScript, "release", names, args, options, keys);
+      const request = runScript(commitTransactionScript, "release", names, args, options, keys);
       const [wasHeld, status, result] = decodeList(await mapCrossSlotError(names, request));
       return {
         wasHeld: decodeFlag(wasHeld),
@@ -128,12 +128,12 @@ export function transactionCommands(
   };
 }
 
-function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): BatchResult {
-  const [status, detail, errorText] = decodeList(reply);
-  if (status === "done" && decodeList(detail).length === names.length)
-    return { status, replies: [...decodeList(detail)] };
+function decodeResult({ names, keys, args }: CommandBatch, reply: Reply | undefined): BatchResult {
+  const [status, repliesOrPosition, errorText] = decodeList(reply);
+  if (status === "done" && decodeList(repliesOrPosition).length === names.length)
+    return { status, replies: [...decodeList(repliesOrPosition)] };
   if (status !== "failed") throw malformedReplyError();
-  const index = decodeInteger(detail, 1, names.length) - 1;
+  const index = decodeInteger(repliesOrPosition, 1, names.length) - 1;
   return { status, index, reason: redact(decodeString(errorText), [...keys, ...args]) };
 }
 
@@ -141,7 +141,7 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
  * Like `decodeResult`, but reports a read as failed if its value was altered in transit, because the callback might
  * write the corrupted value back.
  */
-function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
+function decodeReads(reads: CommandBatch, reply: Reply | undefined): BatchResult {
   const result = decodeResult(reads, reply);
   if (result.status === "failed") return result;
   const utf8Counts = decodeList(decodeList(reply)[2]);
@@ -149,7 +149,7 @@ function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
   return index < 0 ? result : { status: "failed", index, reason: `a value ${NOT_UTF8_MESSAGE}` };
 }
 
-function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): CommitResult {
+function decodeCommit(writes: CommandBatch, status: string, result: readonly Reply[]): CommitResult {
   if (result.length > 0) {
     const batchResult = decodeResult(writes, result);
     return batchResult.status === "done" ? { status: "written", replies: batchResult.replies } : batchResult;

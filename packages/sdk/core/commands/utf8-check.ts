@@ -6,11 +6,11 @@ export const NOT_UTF8_MESSAGE =
 
 /** `utf8Counts` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
 export function isIntactUtf8(reply: Reply | undefined, utf8Counts: Reply | undefined): boolean {
-  const [bytes, replacements] = decodeList(utf8Counts);
-  const received = joinStrings(reply);
+  const [byteCount, replacementCount] = decodeList(utf8Counts);
+  const receivedText = joinStrings(reply);
   return (
-    new TextEncoder().encode(received).length === decodeInteger(bytes) &&
-    received.split("\uFFFD").length - 1 === decodeInteger(replacements)
+    new TextEncoder().encode(receivedText).length === decodeInteger(byteCount) &&
+    receivedText.split("\uFFFD").length - 1 === decodeInteger(replacementCount)
   );
 }
 

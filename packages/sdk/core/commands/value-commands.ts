@@ -1,15 +1,15 @@
 import { type HoldfastError, invalid, withLockNames } from "../errors.ts";
-import { buildKeys, receiptKey } from "../names.ts";
+import { buildLockKeys, receiptKey } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import {
   type AcquireArguments,
-  type AcquireReplyWithWork,
+  type PiggybackAcquireReply,
+  type PiggybackReleaseReply,
+  type PiggybackRunner,
   type ReleaseArguments,
-  type ReleaseReplyWithWork,
-  type WorkScripts,
+  type RetryReporting,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
-  type WritingCommands,
 } from "./piggyback.ts";
 import { decodeList, decodeString, malformedReplyError } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
@@ -36,31 +36,38 @@ export type ValueWrite = { readonly read: ValueSnapshot } & (
 export type WriteStatus = WriteOnceStatus | "conflict";
 
 /** Idempotent commands for `update`. */
-export interface ValueCommands extends WritingCommands {
+export interface ValueCommands extends RetryReporting {
   /** Like `acquire`, but also reads the key if the lock is acquired. Otherwise, `work` is `undefined`. */
   acquireAndRead(
     key: string,
     ...acquireArgs: AcquireArguments
-  ): Promise<AcquireReplyWithWork<ValueRead | undefined>>;
+  ): Promise<PiggybackAcquireReply<ValueRead | undefined>>;
   /** If the lease is held and unexpired, releases it. Also writes the key, unless another writer changed it. */
   writeAndRelease(
     key: string,
     write: ValueWrite,
     ...releaseArgs: ReleaseArguments
-  ): Promise<ReleaseReplyWithWork<WriteStatus>>;
+  ): Promise<PiggybackReleaseReply<WriteStatus>>;
 }
 
-export function valueCommands(store: Store, namespace: string, scripts: WorkScripts): ValueCommands {
+export function valueCommands(
+  store: Store,
+  namespace: string,
+  piggybackRunner: PiggybackRunner,
+): ValueCommands {
   return {
     reportsRetries: store.reportsRetries,
     async acquireAndRead(key, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const [recordKey = ""] = buildKeys(namespace, name);
+      const [recordKey = ""] = buildLockKeys(namespace, name);
       checkValueKey(namespace, key);
       if (store.slotOf?.(key) !== store.slotOf?.(recordKey)) throw crossSlotError(key, name);
       try {
         const script = acquireAndReadScript;
-        const { lock, work } = await scripts.acquire({ script, keys: [key], args: [] }, ...acquireArgs);
+        const { lock, work } = await piggybackRunner.acquire(
+          { script, keys: [key], args: [] },
+          ...acquireArgs,
+        );
         return { lock, work: lock !== "skipped" && lock.status === "granted" ? decodeRead(work) : undefined };
       } catch (error) {
         throw detectCrossSlot(store, error) ? crossSlotError(key, name) : error;
@@ -72,7 +79,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       const script = writeAndReleaseScript;
       const [{ name }, { attempt }] = releaseArgs;
       const keys = [key, receiptKey(namespace, name, attempt)];
-      const { wasHeld, work } = await scripts.release({ script, keys, args }, ...releaseArgs);
+      const { wasHeld, work } = await piggybackRunner.release({ script, keys, args }, ...releaseArgs);
       const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((candidate) => candidate === work);
       if (!status) throw malformedReplyError();
       return { wasHeld, work: status };

@@ -56,7 +56,8 @@ const STREAM_ID_PATTERN = /^\s*\+?\d+(-\s*\+?\d+)?$/;
 
 const isInteger = (arg: string) =>
   /^(0|-?[1-9]\d{0,18})$/.test(arg) && BigInt.asIntN(64, BigInt(arg)) === BigInt(arg);
-const isWithin = (arg: string, limit: number) => SCORE_PATTERN.test(arg) && Math.abs(Number(arg)) <= limit;
+const isWithinLimit = (arg: string, limit: number) =>
+  SCORE_PATTERN.test(arg) && Math.abs(Number(arg)) <= limit;
 
 /** The `text` kind has no entry because it accepts anything. */
 const ARG_KINDS: Readonly<Record<string, readonly [string, (arg: string) => boolean]>> = {
@@ -75,8 +76,8 @@ const ARG_KINDS: Readonly<Record<string, readonly [string, (arg: string) => bool
   bit: ["0 or 1", (arg) => /^[01]$/.test(arg)],
   score: ["a number", (arg) => SCORE_PATTERN.test(arg)],
   finite: ["a finite number", (arg) => SCORE_PATTERN.test(arg) && !/inf/i.test(arg)],
-  longitude: ["a longitude from -180 to 180", (arg) => isWithin(arg, 180)],
-  latitude: ["a latitude from -85.05112878 to 85.05112878", (arg) => isWithin(arg, 85.05112878)],
+  longitude: ["a longitude from -180 to 180", (arg) => isWithinLimit(arg, 180)],
+  latitude: ["a latitude from -85.05112878 to 85.05112878", (arg) => isWithinLimit(arg, 85.05112878)],
   // Redis treats an empty bound as 0.
   scoreBound: [
     'a score, such as 5, "(5" or "-inf"',
@@ -98,7 +99,7 @@ const ARG_KINDS: Readonly<Record<string, readonly [string, (arg: string) => bool
  * @param options - The command's option names in order, including the sign before a stream limit.
  * @param rest - The arguments after the options.
  */
-function findConflict(options: string, rest: readonly string[]): string | undefined {
+function findOptionConflict(options: string, rest: readonly string[]): string | undefined {
   // Order matters: Redis accepts a comparison such as IFEQ before NX or XX, but not after.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
   if (options.includes("INCR") && rest.length > 2) return "allows only one member with INCR";
@@ -114,9 +115,11 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
  * @throws HoldfastError `invalid-argument` if `args` doesn't match the command's syntax in the table.
  */
 export function checkSyntax(label: string, args: readonly string[]): void {
-  const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(args[0] as string));
-  if (!row) return;
-  const [fixedSyntax = "", repeatedSyntax] = row[1].split("*");
+  const syntaxRow = Object.entries(WRITE_SYNTAX).find(([names]) =>
+    names.split(" ").includes(args[0] as string),
+  );
+  if (!syntaxRow) return;
+  const [fixedSyntax = "", repeatedSyntax] = syntaxRow[1].split("*");
   const upperArgs = args.map((arg) => arg.toUpperCase());
   const options: string[] = [];
   let index = 1;
@@ -128,49 +131,51 @@ export function checkSyntax(label: string, args: readonly string[]): void {
       if (arg !== "~" && arg !== "=") return;
       options.push(arg);
     }
-    const [expected, isValid] = ARG_KINDS[kind] ?? [];
-    if (isValid && !isValid(arg)) throw invalid(`argument ${index} of ${label} must be ${expected}.`);
+    const [expectedDescription, isValid] = ARG_KINDS[kind] ?? [];
+    if (isValid && !isValid(arg))
+      throw invalid(`argument ${index} of ${label} must be ${expectedDescription}.`);
     index++;
     if (kind === "counted")
-      for (let remaining = Number(arg); remaining > 0; remaining--) consumeArg("text", "a field");
+      for (let remainingArgs = Number(arg); remainingArgs > 0; remainingArgs--) consumeArg("text", "a field");
     if (kind === "countedPairs")
-      for (let remaining = 2 * Number(arg); remaining > 0; remaining--)
+      for (let remainingArgs = 2 * Number(arg); remainingArgs > 0; remainingArgs--)
         consumeArg("text", "a field or its value");
   }
 
-  function consumeOptions(groups: readonly string[]): void {
+  function consumeOptions(optionGroups: readonly string[]): void {
     const optionByGroup = new Map<string, string>();
     while (index < args.length) {
       const name = upperArgs[index] as string;
-      let kinds: string[] | undefined;
-      for (const group of groups) {
+      let argKinds: string[] | undefined;
+      for (const group of optionGroups) {
         const option = group.split("|").find((candidate) => candidate.split(":")[0] === name);
         if (!option) continue;
-        const previous = optionByGroup.get(group) ?? name;
-        if (previous !== name) throw invalid(`${label} cannot have both ${previous} and ${name}.`);
+        const previousOption = optionByGroup.get(group) ?? name;
+        if (previousOption !== name)
+          throw invalid(`${label} cannot have both ${previousOption} and ${name}.`);
         optionByGroup.set(group, name);
-        kinds = option.split(":").slice(1);
+        argKinds = option.split(":").slice(1);
       }
-      if (!kinds) break;
+      if (!argKinds) break;
       options.push(name);
       index++;
       // If an expiry option repeats, Redis reads only the last value, so don't validate the earlier ones.
-      if (/^[EP]X(AT)?$/.test(name) && upperArgs.includes(name, index + 1)) kinds = ["text"];
-      for (const kind of kinds) consumeArg(kind, `the value of ${name}`);
+      if (/^[EP]X(AT)?$/.test(name) && upperArgs.includes(name, index + 1)) argKinds = ["text"];
+      for (const kind of argKinds) consumeArg(kind, `the value of ${name}`);
     }
-    const conflict = findConflict(options.join(" "), args.slice(index));
+    const conflict = findOptionConflict(options.join(" "), args.slice(index));
     if (conflict) throw invalid(`${label} ${conflict}.`);
   }
 
   // Each part is one argument kind or a run of adjacent options.
-  for (const [part] of fixedSyntax.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
-    if (/^[A-Z]/.test(part)) consumeOptions(part.trim().split(" "));
-    else if (index < args.length) consumeArg(part, "an argument");
+  for (const [syntaxPart] of fixedSyntax.matchAll(/([A-Z]\S* ?)+|\w+/g)) {
+    if (/^[A-Z]/.test(syntaxPart)) consumeOptions(syntaxPart.trim().split(" "));
+    else if (index < args.length) consumeArg(syntaxPart, "an argument");
   }
   if (repeatedSyntax) {
-    const kinds = repeatedSyntax.trim().split(" ");
-    const missingLabel = `a value in its last ${kinds.length === 2 ? "pair" : "entry"}`;
-    do for (const kind of kinds) consumeArg(kind, missingLabel);
+    const argKinds = repeatedSyntax.trim().split(" ");
+    const missingLabel = `a value in its last ${argKinds.length === 2 ? "pair" : "entry"}`;
+    do for (const kind of argKinds) consumeArg(kind, missingLabel);
     while (index < args.length);
   }
   if (index < args.length) throw invalid(`argument ${index} of ${label} is not a valid option.`);

@@ -119,7 +119,7 @@ export function createElection(context: LocksContext, name: string): Election {
   const { clock } = context;
 
   async function findLeader(signal?: AbortSignal): Promise<Leader | undefined> {
-    const reply = await context.releases.after([name], signal, () =>
+    const reply = await context.backgroundReleases.after([name], signal, () =>
       context.commands.inspect(name, 1, { signal }),
     );
     const { kind = "mutex", capacity, holders } = toInspection(name, reply, clock.wall());
@@ -136,37 +136,39 @@ export function createElection(context: LocksContext, name: string): Election {
     controller: AbortController,
   ): AsyncGenerator<Leader | undefined, undefined> {
     signal?.throwIfAborted();
-    const unsubscribe = onAbort(signal, () => abortWith(controller, signal?.reason));
+    const removeAbortListener = onAbort(signal, () => abortWith(controller, signal?.reason));
     try {
       let lastFence: number | undefined;
-      for (let isFirst = true; ; isFirst = false) {
+      for (let isFirstPoll = true; ; isFirstPoll = false) {
         const leader = await findLeader(controller.signal);
-        if (isFirst || leader?.fence !== lastFence) yield leader;
+        if (isFirstPoll || leader?.fence !== lastFence) yield leader;
         lastFence = leader?.fence;
         // If the lease is due to expire before the next regular poll, poll shortly after the expiry instead. A lease
         // that close to expiring normally means the leader is dead, because a live leader renews much earlier. Jitter
         // keeps observers from polling simultaneously.
         const jitter = randomFraction(clock);
-        const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
-        const pauseMs = Math.min(
+        const leaseRemainingMs = leader
+          ? Math.max(leader.expiresAt - clock.wall(), 0)
+          : Number.POSITIVE_INFINITY;
+        const pollDelayMs = Math.min(
           intervalMs * (0.75 + jitter / 2),
-          leaseMs + intervalMs * (0.25 + jitter / 4),
+          leaseRemainingMs + intervalMs * (0.25 + jitter / 4),
         );
-        await sleep(clock, pauseMs, controller.signal);
+        await sleep(clock, pollDelayMs, controller.signal);
       }
     } catch (error) {
       if (error !== STOP_REASON) throw error;
     } finally {
-      unsubscribe();
+      removeAbortListener();
     }
   }
 
   return {
     async campaign(options = {}) {
-      const { maxHoldMs, ...rest } = checkKnown(options, CAMPAIGN_OPTIONS, "campaign option");
+      const { maxHoldMs, ...otherOptions } = checkKnown(options, CAMPAIGN_OPTIONS, "campaign option");
       const renew = maxHoldMs === undefined || { maxHoldMs };
       const campaignOptions = {
-        ...parseOptions({ ...rest, renew }, context.defaults, true),
+        ...parseOptions({ ...otherOptions, renew }, context.defaults, true),
         // Candidates wait indefinitely in FIFO order, regardless of client defaults.
         waitMs: Number.POSITIVE_INFINITY,
         fair: true,
@@ -174,7 +176,7 @@ export function createElection(context: LocksContext, name: string): Election {
         maxRequests: Number.POSITIVE_INFINITY,
         purpose: "election",
       } as const;
-      const lease = await context.closing.run(campaignOptions, (options) =>
+      const lease = await context.closeController.run(campaignOptions, (options) =>
         acquire(context.current, mutex(name), options),
       );
       const leadership = {
@@ -197,13 +199,13 @@ export function createElection(context: LocksContext, name: string): Election {
       return {
         [Symbol.asyncIterator]() {
           const controller = new AbortController();
-          const leaders = watchLeaderChanges(intervalMs, signal, controller);
+          const leaderChanges = watchLeaderChanges(intervalMs, signal, controller);
           return {
-            next: () => leaders.next(),
+            next: () => leaderChanges.next(),
             return() {
               // A generator's `return()` waits for the current step, which may be a long sleep, so abort it first.
               abortWith(controller, STOP_REASON);
-              return leaders.return(undefined);
+              return leaderChanges.return(undefined);
             },
           };
         },

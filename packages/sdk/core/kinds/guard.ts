@@ -107,11 +107,11 @@ export function createGuard(options: GuardOptions = {}): Guard {
   checkKeepsValues("createGuard", store);
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
   checkClock(clock);
-  const command = guardCommand(store);
-  let writer = "";
+  const runGuardCommand = guardCommand(store);
+  let writerId = "";
   let requestCount = 0;
 
-  function send(
+  function sendGuardCommand(
     key: string,
     { fence, signal }: GuardedDeleteOptions,
     action: GuardAction,
@@ -119,18 +119,21 @@ export function createGuard(options: GuardOptions = {}): Guard {
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
-    writer ||= randomToken(clock);
-    return command({ key, fenceKey, keepMs, fence, writer, number: ++requestCount, action }, { signal });
+    writerId ||= randomToken(clock);
+    return runGuardCommand(
+      { key, fenceKey, keepMs, fence, writer: writerId, number: ++requestCount, action },
+      { signal },
+    );
   }
 
-  async function write(
+  async function guardedWrite(
     key: string,
     options: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardedWrite> {
     // Read the token before sending. `options` may be a lease, whose token changes on an upgrade or downgrade.
     const ownFence = options.fence;
-    const { fence } = await send(key, options, action);
+    const { fence } = await sendGuardCommand(key, options, action);
     return { outcome: fence === ownFence ? "written" : "stale", fence };
   }
 
@@ -138,7 +141,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     async get(key, options) {
       checkOptions(options, ["fence", "signal"], "guarded read option");
       const ownFence = options.fence;
-      const { fence, value } = await send(key, options, { type: "get" });
+      const { fence, value } = await sendGuardCommand(key, options, { type: "get" });
       return fence === ownFence ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
@@ -146,19 +149,19 @@ export function createGuard(options: GuardOptions = {}): Guard {
       const { ttlMs } = { ...checkOptions(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);
-      return write(key, options, { type: "set", value, ttlMs });
+      return guardedWrite(key, options, { type: "set", value, ttlMs });
     },
     async delete(key, options) {
       checkOptions(options, ["fence", "signal"], "guarded write option");
-      return write(key, options, { type: "delete" });
+      return guardedWrite(key, options, { type: "delete" });
     },
   };
 }
 
 /** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */
-function checkOptions<T extends object>(options: T, knownKeys: readonly string[], label: string): T {
+function checkOptions<T extends object>(options: T, knownKeys: readonly string[], optionLabel: string): T {
   const isLease = typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
-  return isLease ? options : checkKnown(options, knownKeys, label);
+  return isLease ? options : checkKnown(options, knownKeys, optionLabel);
 }
 
 const MAX_KEY_LENGTH = 512;

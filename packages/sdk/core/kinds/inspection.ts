@@ -115,23 +115,25 @@ export async function listLockPage(
   } = checkKnown(options, ["prefix", "cursor", "limit"], "list option");
   checkPrefixAndCursor(prefix, cursor);
   checkWhole("limit", limit, 1, 1000);
-  const { names, inspections, cursor: next } = await commands.list({ prefix, cursor, limit }, {});
+  const { names, inspections, cursor: nextCursor } = await commands.list({ prefix, cursor, limit }, {});
   const replies = inspections ?? (await inspectNames(commands, names));
   const wallMs = clock.wall();
-  const locks = replies.flatMap((reply, i) =>
+  const existingLocks = replies.flatMap((reply, i) =>
     reply && reply.kind !== "unused" ? [toInspection(names[i] ?? "", reply, wallMs)] : [],
   );
-  return { locks: locks, cursor: next === "0" ? undefined : next };
+  return { locks: existingLocks, cursor: nextCursor === "0" ? undefined : nextCursor };
 }
 
 async function inspectNames(
   commands: LockCommands,
   names: readonly string[],
 ): Promise<(InspectReply | undefined)[]> {
-  const inspect = (name: string) => commands.inspect(name, INSPECT_LIMIT, {}).catch(ignoreUnreadable);
-  if (!commands.inspectAll) return Promise.all(names.map(inspect));
+  const inspectName = (name: string) => commands.inspect(name, INSPECT_LIMIT, {}).catch(ignoreUnreadable);
+  if (!commands.inspectAll) return Promise.all(names.map(inspectName));
   const replies = await commands.inspectAll(names, INSPECT_LIMIT, {});
   // The batch script checks `gone` for only a few waiters per lock. If a lock has more than one waiter, inspect that
   // lock separately.
-  return Promise.all(names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspect(name) : replies[i])));
+  return Promise.all(
+    names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspectName(name) : replies[i])),
+  );
 }

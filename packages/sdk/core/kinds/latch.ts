@@ -3,10 +3,10 @@ import { elapsedMs, instant, randomFraction } from "../clock.ts";
 import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
-import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
+import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../limits.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-plan.ts";
-import { pollingSchedule } from "../queue/poll-schedule.ts";
+import { scheduleWithoutNotifications } from "../queue/poll-schedule.ts";
 import { POLL_WAKE_UP } from "../queue/wake-up-message.ts";
 import type { WakeUpStream } from "../queue/wake-up-stream.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate.ts";
@@ -69,83 +69,83 @@ export interface Latch {
 
 const HOUR_MS = 3_600_000;
 /** With notifications, a waiter polls only in case one was missed. */
-const HEARTBEAT_MS = 30_000;
+const HEARTBEAT_POLL_MS = 30_000;
 /** Maximum polling interval without notifications, ±25%. */
-const MAX_PAUSE_MS = 1600;
+const MAX_POLL_INTERVAL_MS = 1600;
 /** Timeout for one poll including retries, even if the server's `Retry-After` is longer. */
-const POLL_LIMIT_MS = 30_000;
+const POLL_TIMEOUT_MS = 30_000;
 /** Timeout for the single poll when `waitMs` is 0. */
-const SINGLE_POLL_LIMIT_MS = 5000;
+const SINGLE_POLL_TIMEOUT_MS = 5000;
 
 export function createLatch(
   context: LocksContext,
-  currentWakeUps: () => WakeUpStream,
+  getWakeUpStream: () => WakeUpStream,
   name: string,
   options: LatchOptions,
 ): Latch {
   const { clock } = context;
   const { count, keepMs = HOUR_MS } = checkKnown(options, ["count", "keepMs"], "latch option");
   checkWhole("count", count, 1, MAX_LATCH_COUNT);
-  checkMs("keepMs", keepMs, MIN_KEEP_MS, DAY_MS);
+  checkMs("keepMs", keepMs, MIN_LATCH_KEEP_MS, DAY_MS);
   const readRequest = { count, keepMs, attempt: "", n: 0 };
 
   async function wait({ waitMs, signal }: ParsedOptions): Promise<void> {
     signal?.throwIfAborted();
     const startedAt = instant(clock);
-    const leftMs = () => waitMs - elapsedMs(clock, startedAt);
-    const wakeUps = currentWakeUps();
-    const inbox = wakeUps.listen(randomToken(clock));
-    const polling = pollingSchedule(clock, 2 * MAX_PAUSE_MS, false);
-    const outage = new OutageDetector(context.current);
-    const onSend = () => outage.onSend();
-    let remaining: number | undefined;
-    let subscribing = false;
+    const remainingWaitMs = () => waitMs - elapsedMs(clock, startedAt);
+    const wakeUpStream = getWakeUpStream();
+    const inbox = wakeUpStream.listen(randomToken(clock));
+    const pollSchedule = scheduleWithoutNotifications(clock, 2 * MAX_POLL_INTERVAL_MS, false);
+    const outageDetector = new OutageDetector(context.current);
+    const onSend = () => outageDetector.onSend();
+    let remainingCount: number | undefined;
+    let isSubscribing = false;
 
     /** Opens the stream, then triggers a poll in case the latch opened before the subscription started. */
     async function subscribe(): Promise<void> {
-      if (subscribing || wakeUps.open || !wakeUps.supported) return;
-      subscribing = true;
-      await wakeUps.ready();
-      subscribing = false;
-      if (wakeUps.open) inbox.put(POLL_WAKE_UP);
+      if (isSubscribing || wakeUpStream.open || !wakeUpStream.supported) return;
+      isSubscribing = true;
+      await wakeUpStream.ready();
+      isSubscribing = false;
+      if (wakeUpStream.open) inbox.put(POLL_WAKE_UP);
     }
 
     try {
       do {
-        const minBudgetMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
-        const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), minBudgetMs);
+        const minBudgetMs = remainingCount === undefined ? SINGLE_POLL_TIMEOUT_MS : 0;
+        const budgetMs = Math.max(Math.min(remainingWaitMs(), POLL_TIMEOUT_MS), minBudgetMs);
         const sentAt = instant(clock);
-        remaining = await context.commands.latch(name, readRequest, {
+        remainingCount = await context.commands.latch(name, readRequest, {
           signal,
           budgetMs,
-          patienceMs: leftMs(),
+          patienceMs: remainingWaitMs(),
           onSend,
         });
-        outage.onReply();
-        if (remaining === 0) return;
-        if (leftMs() <= 0) break;
+        outageDetector.onReply();
+        if (remainingCount === 0) return;
+        if (remainingWaitMs() <= 0) break;
         void subscribe();
-        const pauseMs = wakeUps.open
-          ? HEARTBEAT_MS * (0.75 + randomFraction(clock) / 4)
-          : polling.next({ position: remaining, freeInMs: Number.POSITIVE_INFINITY });
-        const lastPollInMs = msUntilLastPoll(leftMs(), elapsedMs(clock, sentAt));
+        const pollDelayMs = wakeUpStream.open
+          ? HEARTBEAT_POLL_MS * (0.75 + randomFraction(clock) / 4)
+          : pollSchedule.next({ position: remainingCount, freeInMs: Number.POSITIVE_INFINITY });
+        const lastPollInMs = msUntilLastPoll(remainingWaitMs(), elapsedMs(clock, sentAt));
         // Poll at least every `keepMs / 3`. Otherwise, if a notification is lost, the latch could open and be deleted
         // between two polls.
-        await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
-      } while (leftMs() > 0);
+        await inbox.next(Math.min(pollDelayMs, keepMs / 3, lastPollInMs), signal);
+      } while (remainingWaitMs() > 0);
     } catch (error) {
       // The last poll may have failed only because the wait ended. That's reported as a timeout below.
-      const isPastDeadline = remaining !== undefined && leftMs() <= 0 && !signal?.aborted;
+      const isPastDeadline = remainingCount !== undefined && remainingWaitMs() <= 0 && !signal?.aborted;
       if (!isPastDeadline || (error as Partial<HoldfastError>).code !== "unavailable") throw error;
-      outage.cause = error;
+      outageDetector.cause = error;
     } finally {
       inbox.close();
     }
     throw (
-      outage.error() ??
+      outageDetector.error() ??
       new HoldfastError(
         "timeout",
-        `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: ${remaining} of ${count} counts left.`,
+        `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: ${remainingCount} of ${count} counts left.`,
       )
     );
   }
@@ -163,7 +163,7 @@ export function createLatch(
     },
     async wait(options = {}) {
       const checkedOptions = checkKnown(options, ["waitMs", "signal"], "wait option");
-      await context.closing.run(parseOptions(checkedOptions, context.defaults, false), wait);
+      await context.closeController.run(parseOptions(checkedOptions, context.defaults, false), wait);
     },
     remaining: async () => context.commands.latch(name, { ...readRequest, keepMs: 0 }, {}),
   };

@@ -9,7 +9,7 @@ import {
 } from "../lease/options.ts";
 import { checkMs, checkObject, checkSignal } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
-import { isDown, isOutOfQuotaOrMemory } from "./outage-errors.ts";
+import { isOutOfQuotaOrMemory, isStoreDown } from "./outage-errors.ts";
 
 /** Options for `lockedIfPossible`. */
 export interface LockedIfPossibleOptions extends RequestOptions {
@@ -21,21 +21,21 @@ export interface LockedIfPossibleOptions extends RequestOptions {
   readonly answerWithinMs?: number;
 }
 
-type Callback<T> = (lease: Lease | undefined) => T | Promise<T>;
+type FailOpenCallback<T> = (lease: Lease | undefined) => T | Promise<T>;
 
 /** The callback's result, or the error if the call failed before it acquired the lock or found it busy. */
-type TryResult<T> =
+type LockRequestOutcome<T> =
   | { readonly result: T }
-  | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
+  | { readonly error: unknown; readonly wasRetried: boolean; readonly durationMs: number };
 
 const NO_RETRIES: RetryWindow = { retryWhile: () => false };
-const USAGE = "lockedIfPossible(locks, name, options, fn)";
+const USAGE_SIGNATURE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
-const MIN_LIMIT_MS = 500;
+const MIN_REQUEST_TIMEOUT_MS = 500;
 /** If a call overruns its time limit by more than this, a blocked thread or a Worker's stale clock delayed it. */
 const MAX_OVERRUN_MS = 250;
 /** How many times outage detection restarts after a call overruns by `MAX_OVERRUN_MS`. After that, the error is thrown. */
-const MAX_RESTARTS = 3;
+const MAX_DETECTION_RESTARTS = 3;
 
 /**
  * Runs `fn` like `locks.request`, but fails open. Use this only for locks that avoid duplicate work, never for locks
@@ -70,20 +70,24 @@ export async function lockedIfPossible<T>(
   ...args: unknown[]
 ): Promise<T> {
   if (typeof locks?.request !== "function")
-    throw invalid(`lockedIfPossible needs a client, such as createLocks(), as its first argument: ${USAGE}.`);
-  const fn = args.pop() as Callback<T>;
+    throw invalid(
+      `lockedIfPossible needs a client, such as createLocks(), as its first argument: ${USAGE_SIGNATURE}.`,
+    );
+  const fn = args.pop() as FailOpenCallback<T>;
   if (typeof fn !== "function")
-    throw invalid(`lockedIfPossible needs a function as its last argument: ${USAGE}.`);
-  const [input = {}] = args as [LockedIfPossibleOptions?];
-  checkObject(input, "option");
-  const { answerWithinMs = 2000, ...options } = input;
-  checkMs("answerWithinMs", answerWithinMs, MIN_LIMIT_MS, 60_000);
+    throw invalid(`lockedIfPossible needs a function as its last argument: ${USAGE_SIGNATURE}.`);
+  const [inputOptions = {}] = args as [LockedIfPossibleOptions?];
+  checkObject(inputOptions, "option");
+  const { answerWithinMs = 2000, ...options } = inputOptions;
+  checkMs("answerWithinMs", answerWithinMs, MIN_REQUEST_TIMEOUT_MS, 60_000);
   checkSignal(options.signal);
 
   const outcome = await requestUnlessDown(locks, name, options, answerWithinMs, fn);
   if ("result" in outcome) return outcome.result;
-  const prefix = `lock ${JSON.stringify(name)}: `;
-  console.warn(`holdfast: running without the ${prefix}${outcome.outage.message.replace(prefix, "")}`);
+  const messagePrefix = `lock ${JSON.stringify(name)}: `;
+  console.warn(
+    `holdfast: running without the ${messagePrefix}${outcome.outage.message.replace(messagePrefix, "")}`,
+  );
   return await fn(undefined);
 }
 
@@ -94,100 +98,109 @@ export async function lockedIfPossible<T>(
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
   name: string,
-  input: RequestOptions,
+  inputOptions: RequestOptions,
   answerWithinMs: number,
-  fn: Callback<T>,
+  fn: FailOpenCallback<T>,
 ): Promise<{ readonly result: T } | { readonly outage: HoldfastError }> {
   const startedAt = instant(systemClock);
   // Only the first `locks.request` call uses `attemptId`. A failed call is canceled in the background by its ID. If a
   // later call reused the ID, that cancellation would end its lease.
-  const { attemptId: _, ...retryOptions } = input;
-  const remainingOptions = (): RequestOptions =>
-    input.waitMs === undefined
-      ? retryOptions
-      : { ...retryOptions, waitMs: input.waitMs - elapsedMs(systemClock, startedAt) };
+  const { attemptId: _, ...optionsWithoutAttemptId } = inputOptions;
+  const withRemainingWait = (): RequestOptions =>
+    inputOptions.waitMs === undefined
+      ? optionsWithoutAttemptId
+      : { ...optionsWithoutAttemptId, waitMs: inputOptions.waitMs - elapsedMs(systemClock, startedAt) };
 
-  let hasRun = false;
+  let hasCallbackRun = false;
 
   /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
-  async function tryWithin(
-    limitMs: number,
+  async function requestWithTimeout(
+    timeoutMs: number,
     options: RequestOptions,
     overrides?: RetryWindow,
-  ): Promise<TryResult<T>> {
+  ): Promise<LockRequestOutcome<T>> {
     let sentAt = instant(systemClock);
-    let hasResponded = false;
+    let hasStoreResponded = false;
     let wasRetried = false;
     const retryWindow: RetryWindow = {
-      budgetMs: limitMs,
-      attemptMs: limitMs,
-      // If this were set, the store would split `limitMs` among retries, leaving each too short for a slow response.
+      budgetMs: timeoutMs,
+      attemptMs: timeoutMs,
+      // If this were set, the store would split `timeoutMs` among retries, leaving each too short for a slow response.
       patienceMs: undefined,
       // Otherwise, a wait for the event stream would look like a blocked thread.
       onStart: () => (sentAt = instant(systemClock)),
       onRetry: () => (wasRetried = true),
-      onBusy: () => (hasResponded = true),
+      onBusy: () => (hasStoreResponded = true),
       ...overrides,
     };
     const limitedOptions: WithRetryWindow = { ...options, [RETRY_WINDOW]: retryWindow };
     try {
       const result = await locks.request(name, limitedOptions, (lease) => {
-        hasResponded = true;
-        hasRun = true;
+        hasStoreResponded = true;
+        hasCallbackRun = true;
         return fn(lease);
       });
       return { result };
     } catch (error) {
-      if (hasResponded) throw error;
-      input.signal?.throwIfAborted();
-      return { error, wasRetried, tookMs: elapsedMs(systemClock, sentAt) };
+      if (hasStoreResponded) throw error;
+      inputOptions.signal?.throwIfAborted();
+      return { error, wasRetried, durationMs: elapsedMs(systemClock, sentAt) };
     }
   }
 
   /** Set while the next call is the one that confirms an outage. */
-  let confirmWithinMs: number | undefined;
-  for (let options = input, restarts = 0; ; options = remainingOptions()) {
-    const limitMs = confirmWithinMs ?? answerWithinMs;
-    const outcome = await tryWithin(limitMs, options, confirmWithinMs ? NO_RETRIES : undefined);
+  let outageConfirmTimeoutMs: number | undefined;
+  for (let options = inputOptions, detectionRestarts = 0; ; options = withRemainingWait()) {
+    const timeoutMs = outageConfirmTimeoutMs ?? answerWithinMs;
+    const outcome = await requestWithTimeout(
+      timeoutMs,
+      options,
+      outageConfirmTimeoutMs ? NO_RETRIES : undefined,
+    );
     if ("result" in outcome) return outcome;
-    const { error, wasRetried, tookMs } = outcome;
+    const { error, wasRetried, durationMs } = outcome;
 
     if (isOutOfQuotaOrMemory(error)) {
       // A full database can't add a waiter to the queue, but it can still report that the lock is held. Check that with
       // a non-waiting call before failing open.
-      const probe = await tryWithin(answerWithinMs, { ...retryOptions, waitMs: 0 }, NO_RETRIES).catch(
-        (thrown) => {
-          // A `timeout` from the probe means the lock is held. Throw the original `refused` error, as `request`
-          // would, because it explains why the caller can't wait for the lock.
-          throw !hasRun && hasCode(thrown, "timeout") ? error : thrown;
-        },
-      );
-      if ("result" in probe) return probe;
-      if (!hasCode(probe.error, "refused", "unavailable")) throw probe.error;
+      const noWaitOutcome = await requestWithTimeout(
+        answerWithinMs,
+        { ...optionsWithoutAttemptId, waitMs: 0 },
+        NO_RETRIES,
+      ).catch((probeError) => {
+        // A `timeout` from the probe means the lock is held. Throw the original `refused` error, as `request`
+        // would, because it explains why the caller can't wait for the lock.
+        throw !hasCallbackRun && hasCode(probeError, "timeout") ? error : probeError;
+      });
+      if ("result" in noWaitOutcome) return noWaitOutcome;
+      if (!hasCode(noWaitOutcome.error, "refused", "unavailable")) throw noWaitOutcome.error;
       return { outage: error };
     }
-    if (!isDown(error)) {
+    if (!isStoreDown(error)) {
       // After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as `request` does.
-      const nextOptions = remainingOptions();
-      if (!isTemporary(error) || (nextOptions.waitMs !== undefined && nextOptions.waitMs <= 0)) throw error;
+      const nextOptions = withRemainingWait();
+      if (!isTemporaryError(error) || (nextOptions.waitMs !== undefined && nextOptions.waitMs <= 0))
+        throw error;
       return { result: await locks.request(name, nextOptions, fn) };
     }
-    if (tookMs > limitMs + MAX_OVERRUN_MS) {
-      if (++restarts > MAX_RESTARTS) throw error;
-      confirmWithinMs = undefined;
-    } else if (confirmWithinMs) {
+    if (durationMs > timeoutMs + MAX_OVERRUN_MS) {
+      if (++detectionRestarts > MAX_DETECTION_RESTARTS) throw error;
+      outageConfirmTimeoutMs = undefined;
+    } else if (outageConfirmTimeoutMs) {
       return { outage: error };
     } else {
       // If the first call included retries, use the full limit to confirm the outage. Its last retry only got the time
       // that was left, which may have been too short for a response.
-      confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
+      outageConfirmTimeoutMs = wasRetried
+        ? answerWithinMs
+        : Math.max(answerWithinMs / 4, MIN_REQUEST_TIMEOUT_MS);
       // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
       // outage.
-      await sleep(systemClock, answerWithinMs - tookMs, input.signal);
+      await sleep(systemClock, answerWithinMs - durationMs, inputOptions.signal);
     }
   }
 }
 
-function isTemporary(error: unknown): boolean {
+function isTemporaryError(error: unknown): boolean {
   return hasCode(error, "unavailable") || (hasCode(error, "refused") && error.reason === "read-only");
 }

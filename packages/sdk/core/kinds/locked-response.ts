@@ -6,21 +6,21 @@ import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
 import { actualLossSignal } from "../lease/actual-loss.ts";
 import type { Lease } from "../lease/lease.ts";
-import { DEFAULT_HOLD_MS, type RequestOptions } from "../lease/options.ts";
+import { DEFAULT_MAX_HOLD_KEY, type RequestOptions } from "../lease/options.ts";
 import { checkFlag, checkObject } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
 
 /** Default limit on how long a response holds its lock, because a body may never end. */
-const RESPONSE_HOLD_MS = 300_000;
+const RESPONSE_MAX_HOLD_MS = 300_000;
 
 /**
  * How long to wait for the source stream's `cancel()`, which may never settle. For example, an async generator can't
  * return until it next yields.
  */
-const CLEANUP_MS = 5000;
+const STREAM_CANCEL_TIMEOUT_MS = 5000;
 
-const USAGE = "lockedResponse(locks, name, options, fn)";
+const USAGE_SIGNATURE = "lockedResponse(locks, name, options, fn)";
 
 interface DisconnectOptions {
   /**
@@ -83,28 +83,30 @@ export async function lockedResponse(
   ...args: unknown[]
 ): Promise<Response> {
   if (typeof locks?.request !== "function")
-    throw invalid(`lockedResponse needs a client, such as createLocks(), as its first argument: ${USAGE}.`);
+    throw invalid(
+      `lockedResponse needs a client, such as createLocks(), as its first argument: ${USAGE_SIGNATURE}.`,
+    );
   const fn = args.pop();
   if (typeof fn !== "function")
-    throw invalid(`lockedResponse needs a function as its last argument: ${USAGE}.`);
-  const type = args[0] === null ? "null" : typeof args[0];
-  if (args.length > 0 && type !== "string" && type !== "object")
+    throw invalid(`lockedResponse needs a function as its last argument: ${USAGE_SIGNATURE}.`);
+  const firstArgType = args[0] === null ? "null" : typeof args[0];
+  if (args.length > 0 && firstArgType !== "string" && firstArgType !== "object")
     throw invalid(
-      `lockedResponse needs a string lock name, not ${type}: ${USAGE}. ` +
+      `lockedResponse needs a string lock name, not ${firstArgType}: ${USAGE_SIGNATURE}. ` +
         "For a semaphore, read lock, or write lock, omit the name.",
     );
-  const [input = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
-  checkObject(input, "option");
+  const [inputOptions = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
+  checkObject(inputOptions, "option");
   // Default to an awaited release. With a background release, the reader's next request could find the lock still held.
   const {
     release = "await",
     cancelOnDisconnect = false,
-    ...rest
-  } = input as RequestOptions & DisconnectOptions;
+    ...requestOptions
+  } = inputOptions as RequestOptions & DisconnectOptions;
   checkFlag("cancelOnDisconnect", cancelOnDisconnect);
-  const options = { ...rest, release, [DEFAULT_HOLD_MS]: RESPONSE_HOLD_MS };
+  const options = { ...requestOptions, release, [DEFAULT_MAX_HOLD_KEY]: RESPONSE_MAX_HOLD_MS };
   const request = (callback: unknown) => locks.request(...args, options, callback);
-  return await respondUnderLock(request, fn as ResponseCallback, rest.signal, cancelOnDisconnect);
+  return await respondUnderLock(request, fn as ResponseCallback, requestOptions.signal, cancelOnDisconnect);
 }
 
 type ResponseCallback = (lease: Lease) => Response | Promise<Response>;
@@ -128,41 +130,42 @@ function respondUnderLock(
     async function onCancel(reason: unknown): Promise<void> {
       if (!cancelOnDisconnect) return;
       abortWith(cancelController, reason);
-      await released.catch(() => {});
+      await lockReleased.catch(() => {});
     }
 
-    async function runAndRelay(lease: Lease): Promise<void> {
+    async function runAndRelayBody(lease: Lease): Promise<void> {
       response = checkResponse(await fn(lease));
       const lossSignal = actualLossSignal(lease);
-      const combined = cancelOnDisconnect
+      const combinedSignal = cancelOnDisconnect
         ? combineSignals(lossSignal, signal, cancelController.signal)
         : undefined;
-      stopSignal = combined?.signal;
+      stopSignal = combinedSignal?.signal;
       try {
-        const parts = response.body && (await partsToCopy(response, response.body, stopSignal ?? lossSignal));
-        if (lossSignal.aborted) parts?.body.cancel(lossSignal.reason).catch(() => {});
+        const responseParts =
+          response.body && (await partsToCopy(response, response.body, stopSignal ?? lossSignal));
+        if (lossSignal.aborted) responseParts?.body.cancel(lossSignal.reason).catch(() => {});
         lossSignal.throwIfAborted();
-        if (!parts) return;
-        const newRelay = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
-        resolve(copyResponse(response, { ...parts, body: newRelay.body }));
+        if (!responseParts) return;
+        const newRelay = new BodyRelay(responseParts.body, responseParts.head.headers, { signal, onCancel });
+        resolve(copyResponse(response, { ...responseParts, body: newRelay.body }));
         relay = newRelay;
         await relay.readSource(stopSignal ?? lossSignal);
       } finally {
-        combined?.stop();
-        if (combined && relay?.sourceCleanup)
-          await raceTimeout(systemClock, CLEANUP_MS, relay.sourceCleanup, lossSignal);
+        combinedSignal?.stop();
+        if (combinedSignal && relay?.sourceCleanup)
+          await raceTimeout(systemClock, STREAM_CANCEL_TIMEOUT_MS, relay.sourceCleanup, lossSignal);
       }
     }
 
-    async function fail(error: unknown): Promise<void> {
+    async function handleFailure(error: unknown): Promise<void> {
       if (!relay) return reject(error);
-      const wasRequested = stopSignal?.aborted && error === stopSignal.reason;
-      if (!(await relay.fail(error)) && !wasRequested)
+      const wasStopRequested = stopSignal?.aborted && error === stopSignal.reason;
+      if (!(await relay.fail(error)) && !wasStopRequested)
         console.error("holdfast: the body of a lockedResponse failed after its reader disconnected.", error);
     }
 
-    const released = request(runAndRelay);
-    released.then(() => (relay ? relay.close() : resolve(response)), fail);
+    const lockReleased = request(runAndRelayBody);
+    lockReleased.then(() => (relay ? relay.close() : resolve(response)), handleFailure);
   });
 }
 

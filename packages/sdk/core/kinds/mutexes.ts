@@ -1,4 +1,9 @@
-import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../calls/context.ts";
+import {
+  type ClientContext,
+  connectToStore,
+  createClientContext,
+  type LocksOptions,
+} from "../calls/context.ts";
 import {
   acquireLock,
   type CreateTarget,
@@ -6,7 +11,7 @@ import {
   requestLock,
   tryAcquireLock,
 } from "../calls/lock-methods.ts";
-import { registerWorkContext } from "../calls/piggyback.ts";
+import { registerPiggybackContext } from "../calls/piggyback.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { makeDisposable } from "../disposable.ts";
@@ -109,7 +114,7 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
 /** Like `createMutexes`, but messages refer to `apiName`, the function or class that the user called. */
 export function createMutexesFor(apiName: string, options: LocksOptions): Mutexes {
   const connection = connectToStore(apiName, options, leaseCommands);
-  return buildMutexes(createContext(connection, options));
+  return buildMutexes(createClientContext(connection, options));
 }
 
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
@@ -119,26 +124,26 @@ export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
  * support values.
  */
 export function createTaskMutexes(apiName: string, options: LocksOptions): TaskMutexes {
-  const context = createContext(connectToStore(apiName, options, leaseCommandsWithoutValues), options);
-  const { close } = context.closing;
-  registerWorkContext({ close }, context);
+  const context = createClientContext(connectToStore(apiName, options, leaseCommandsWithoutValues), options);
+  const { close } = context.closeController;
+  registerPiggybackContext({ close }, context);
   return {
-    acquire: (name, input) => acquireLock(context, mutexTarget(name), input),
-    tryAcquire: (name, input) => tryAcquireLock(context, mutexTarget(name), input),
+    acquire: (name, inputOptions) => acquireLock(context, mutexTarget(name), inputOptions),
+    tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTarget(name), inputOptions),
     close,
   };
 }
 
 export function buildMutexes(context: ClientContext): Mutexes {
-  const { close } = context.closing;
-  if ("values" in context.commands) registerWorkContext({ close }, context);
+  const { close } = context.closeController;
+  if ("values" in context.commands) registerPiggybackContext({ close }, context);
   return makeDisposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
-      acquire: (name, input) => acquireLock(context, mutexTarget(name), input),
-      tryAcquire: (name, input) => tryAcquireLock(context, mutexTarget(name), input),
+      acquire: (name, inputOptions) => acquireLock(context, mutexTarget(name), inputOptions),
+      tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTarget(name), inputOptions),
       request: <T>(name: string, ...args: RequestArguments<RequestOptions, T>) =>
         requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
-      update: (key, fn, input) => update(context, key, fn, input),
+      update: (key, fn, inputOptions) => update(context, key, fn, inputOptions),
       close,
     },
     // Leases that can't be released will expire.

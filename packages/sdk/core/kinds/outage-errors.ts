@@ -1,7 +1,7 @@
 import { type HoldfastError, hasCode, OutageError } from "../errors.ts";
 
 /** How runtimes describe a wrong host, certificate, or port, or a process that's out of file descriptors. */
-const LOCAL_PROBLEM =
+const CLIENT_SIDE_ERROR_PATTERN =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|dns (error|lookup)|certificate|_(CERT|SSL|TLS)_|bad port|FailedToOpenSocket|E[MN]FILE/i;
 
 export function isOutOfQuotaOrMemory(error: unknown): error is HoldfastError {
@@ -12,12 +12,12 @@ export function isOutOfQuotaOrMemory(error: unknown): error is HoldfastError {
  * A problem on the caller's side, such as a DNS error, doesn't count as an outage, because other clients may still
  * reach the database and hold the lock.
  */
-export function isDown(error: unknown): error is HoldfastError {
-  return error instanceof OutageError && !isLocalProblem(error.cause);
+export function isStoreDown(error: unknown): error is HoldfastError {
+  return error instanceof OutageError && !isClientSideError(error.cause);
 }
 
-function isLocalProblem(error: unknown, depth = 3): boolean {
-  if (!error || depth === 0) return false;
+function isClientSideError(error: unknown, maxCauseDepth = 3): boolean {
+  if (!error || maxCauseDepth === 0) return false;
   const { code, message, cause } = error as Error & { readonly code?: unknown };
-  return LOCAL_PROBLEM.test(`${code} ${message}`) || isLocalProblem(cause, depth - 1);
+  return CLIENT_SIDE_ERROR_PATTERN.test(`${code} ${message}`) || isClientSideError(cause, maxCauseDepth - 1);
 }

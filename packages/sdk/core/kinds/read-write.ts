@@ -34,7 +34,7 @@ export interface ReadWriteLock {
 }
 
 export function createReadWriteLock(context: LocksContext, name: string): ReadWriteLock {
-  const methodsFor = (mode: LeaseMode) =>
+  const methodsForMode = (mode: LeaseMode) =>
     createLockMethods(context, (weight) => {
       if (weight !== undefined) throw invalid("weight is only for semaphores.");
       return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: MODE_WEIGHTS[mode], mode };
@@ -46,14 +46,14 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
         `the lease must be for the read/write lock ${JSON.stringify(name)} and not nested using "within".`,
       );
     lease.checkHeld();
-    context.closing.check();
+    context.closeController.check();
     // Use the client that owns the lease. The client in `context` may use a different namespace or database.
     const { commands } = lease.keeper;
-    const sendNow = commands.convert?.bind(commands) as SendConvert;
+    const sendConvertNow = commands.convert?.bind(commands) as SendConvert;
     // Wait for this client's pending releases. The store would reject an upgrade while another read lease remains.
-    const send: SendConvert = (...request) =>
-      context.releases.after([name], undefined, () => sendNow(...request));
-    await convert(send, lease.leaseState, mode).catch((error) => {
+    const sendAfterReleases: SendConvert = (...convertArgs) =>
+      context.backgroundReleases.after([name], undefined, () => sendConvertNow(...convertArgs));
+    await convert(sendAfterReleases, lease.leaseState, mode).catch((error) => {
       throw withLockNames(error, [name]);
     });
     lease.checkHeld();
@@ -61,8 +61,8 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
   };
 
   return {
-    read: methodsFor("shared"),
-    write: methodsFor("exclusive"),
+    read: methodsForMode("shared"),
+    write: methodsForMode("exclusive"),
     downgrade: convertTo("shared"),
     upgrade: convertTo("exclusive"),
   };

@@ -1,11 +1,11 @@
 import type { LocksContext } from "../calls/context.ts";
-import { acquireWith } from "../calls/piggyback.ts";
-import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { type UnknownOutcomeText, writeOnce } from "../calls/write-once.ts";
-import type { Batch, BatchKind } from "../commands/batch.ts";
+import { acquireWithPiggyback } from "../calls/piggyback.ts";
+import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
+import { releaseWithWrites, type UnknownOutcomeText } from "../calls/write-once.ts";
+import type { BatchKind, CommandBatch } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
 import type { RedisCommand } from "../commands/reply-types.ts";
-import { MAX_CHANGED_NAMES } from "../commands/slots.ts";
+import { MAX_LOCKS_PER_WRITE } from "../commands/slots.ts";
 import type { BatchFailure, BatchResult, TransactionCommands } from "../commands/transaction-commands.ts";
 import { CommandFailedError, invalid, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
@@ -59,9 +59,9 @@ export async function transaction<Replies>(
   locks: string | readonly string[],
   inputReads: readonly RedisCommand[],
   fn: TransactionFunction<Replies>,
-  input: TransactionOptions = {},
+  inputOptions: TransactionOptions = {},
 ): Promise<TransactionResult<Replies>> {
-  const { names, release, options } = parseTransaction(context, locks, fn, input);
+  const { names, release, options } = parseTransaction(context, locks, fn, inputOptions);
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
     throw invalid(
@@ -69,19 +69,19 @@ export async function transaction<Replies>(
         "use request or acquireAll, and send the fencing token with your writes. Test transactions on a local Redis " +
         "(see docs/guides/transactions.md).",
     );
-  const reads = transactions.prepare("read", inputReads, names);
+  const readBatch = transactions.prepare("read", inputReads, names);
   return runToCompletion(context, async () => {
-    const { lease, read } = await acquireAndRead(context, transactions, names, reads, options);
+    const { lease, read } = await acquireAndRead(context, transactions, names, readBatch, options);
     lease.leaseState.storesResult = true;
     return runUnderLease(context, lease, release, async () => {
-      if (read.status === "failed") throw commandFailedError("read", reads, read, names);
+      if (read.status === "failed") throw commandFailedError("read", readBatch, read, names);
       const readReplies = read.replies as Replies;
-      const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
-      if (writes.names.length === 0) return { written: false, readReplies, writeReplies: [] };
-      const result = await writeOnce(transactions, lease, UNKNOWN_OUTCOME_TEXT, (...releaseArgs) =>
-        transactions.commit(writes, names, ...releaseArgs),
+      const writeBatch = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
+      if (writeBatch.names.length === 0) return { written: false, readReplies, writeReplies: [] };
+      const result = await releaseWithWrites(transactions, lease, UNKNOWN_OUTCOME_TEXT, (...releaseArgs) =>
+        transactions.commit(writeBatch, names, ...releaseArgs),
       );
-      if (result.status === "failed") throw commandFailedError("write", writes, result, names);
+      if (result.status === "failed") throw commandFailedError("write", writeBatch, result, names);
       return { written: true, readReplies, writeReplies: result.replies };
     });
   });
@@ -91,52 +91,61 @@ async function acquireAndRead(
   context: LocksContext,
   transactions: TransactionCommands,
   names: readonly string[],
-  reads: Batch,
+  readBatch: CommandBatch,
   options: ParsedOptions,
 ): Promise<{ readonly lease: HeldLease; readonly read: BatchResult }> {
-  const [first = ""] = names;
+  const [firstName = ""] = names;
   if (names.length === 1) {
-    const { lease, work } = await acquireWith(context, first, options, acquire, (...request) =>
-      transactions.begin(reads, ...request),
+    const { lease, work } = await acquireWithPiggyback(
+      context,
+      firstName,
+      options,
+      acquire,
+      (...acquireArgs) => transactions.begin(readBatch, ...acquireArgs),
     );
     return { lease: lease as HeldLease, read: work as BatchResult };
   }
   let read: BatchResult | undefined;
-  const sendWithPiggyback: LockCommands["acquireAll"] = async (...request) => {
-    const { lock, work } = await transactions.beginAll(reads, ...request);
+  const sendWithPiggyback: LockCommands["acquireAll"] = async (...acquireArgs) => {
+    const { lock, work } = await transactions.beginAll(readBatch, ...acquireArgs);
     read = work;
     return lock;
   };
-  const lease = await context.closing.run(options, (callOptions) =>
-    context.releases.after(names, callOptions.signal, () =>
+  const lease = await context.closeController.run(options, (callOptions) =>
+    context.backgroundReleases.after(names, callOptions.signal, () =>
       acquireAll(context.current, names, callOptions, sendWithPiggyback),
     ),
   );
   return { lease: lease as HeldLease, read: read as BatchResult };
 }
 
-function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, input: TransactionOptions) {
+function parseTransaction(
+  context: LocksContext,
+  locks: unknown,
+  fn: unknown,
+  inputOptions: TransactionOptions,
+) {
   const nameList = typeof locks === "string" ? [locks] : locks;
-  if (!Array.isArray(nameList) || nameList.length === 0 || nameList.length > MAX_CHANGED_NAMES)
-    throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
+  if (!Array.isArray(nameList) || nameList.length === 0 || nameList.length > MAX_LOCKS_PER_WRITE)
+    throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_LOCKS_PER_WRITE} names.`);
   const names = checkNames(nameList);
   if (typeof fn !== "function")
     throw invalid(
       "transaction needs a function as its third argument: transaction(locks, reads, fn, options).",
     );
-  checkObject(input, "option");
-  const { release, ...rest } = input;
-  const options = parseOptions(rest, context.defaults, true, ["release"]);
+  checkObject(inputOptions, "option");
+  const { release, ...acquireOptions } = inputOptions;
+  const options = parseOptions(acquireOptions, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid('a transaction needs its own lease, so it cannot use "attemptId" or "within".');
   if (names.length > 1 && (options.steal || options.onPlace))
     throw invalid('a transaction with multiple locks doesn\'t support "steal" or "onPlace".');
-  return { names, release: parseRelease(context, release), options };
+  return { names, release: parseReleaseMode(context, release), options };
 }
 
 function commandFailedError(
   kind: BatchKind,
-  batch: Batch,
+  batch: CommandBatch,
   failure: BatchFailure,
   names: readonly string[],
 ): unknown {
@@ -144,10 +153,10 @@ function commandFailedError(
   const appliedWrites = kind === "write" ? index : 0;
   const appliedText =
     appliedWrites === 1 ? "The write before it was" : `The ${appliedWrites} writes before it were`;
-  const outcome =
+  const outcomeText =
     appliedWrites === 0
       ? "Nothing was written."
       : `${appliedText} applied, and Redis doesn't roll back. No later writes ran.`;
-  const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcome}`;
+  const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcomeText}`;
   return withLockNames(new CommandFailedError(message, appliedWrites), names);
 }

@@ -1,7 +1,7 @@
 import type { ClientContext } from "../calls/context.ts";
-import { acquireWith } from "../calls/piggyback.ts";
-import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { writeOnce } from "../calls/write-once.ts";
+import { acquireWithPiggyback } from "../calls/piggyback.ts";
+import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
+import { releaseWithWrites } from "../calls/write-once.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import { NOT_UTF8_MESSAGE } from "../commands/utf8-check.ts";
 import type { ValueCommands, ValueSnapshot, ValueWrite } from "../commands/value-commands.ts";
@@ -53,9 +53,9 @@ export async function update(
   context: ClientContext,
   key: string,
   fn: UpdateFunction,
-  input: UpdateOptions = {},
+  inputOptions: UpdateOptions = {},
 ): Promise<string | null> {
-  const { name, ttls, release, options } = parseUpdate(context, key, fn, input);
+  const { name, ttls, release, options } = parseUpdate(context, key, fn, inputOptions);
   const { values } = context.commands as StoreLeaseCommands;
   if (!values)
     throw invalid(
@@ -63,17 +63,21 @@ export async function update(
         "the fencing token with your write.",
     );
   return runToCompletion(context, async () => {
-    const { work: read, ...acquired } = await acquireWith(context, name, options, acquire, (...request) =>
-      values.acquireAndRead(key, ...request),
+    const { work: readResult, ...acquireResult } = await acquireWithPiggyback(
+      context,
+      name,
+      options,
+      acquire,
+      (...acquireArgs) => values.acquireAndRead(key, ...acquireArgs),
     );
-    const lease = acquired.lease as HeldLease;
+    const lease = acquireResult.lease as HeldLease;
     lease.leaseState.storesResult = true;
     return runUnderLease(context, lease, release, async () => {
-      if (read === "not-text") throw notUtf8Error(key, name);
-      if (typeof read !== "object") throw wrongTypeError(key, name);
-      const value = checkResult(await fn(read.value, lease));
-      if (value === undefined) return read.value;
-      await writeIfHeld(values, lease, key, planWrite(read, value, ttls));
+      if (readResult === "not-text") throw notUtf8Error(key, name);
+      if (typeof readResult !== "object") throw wrongTypeError(key, name);
+      const value = checkCallbackResult(await fn(readResult.value, lease));
+      if (value === undefined) return readResult.value;
+      await writeIfHeld(values, lease, key, planWrite(readResult, value, ttls));
       return value;
     });
   });
@@ -97,22 +101,27 @@ async function writeIfHeld(
     outcome: `the key ${JSON.stringify(key)} may or may not have been written; if you retry, check the value before reapplying the change.`,
     stopped: "the database stopped the write partway, and the key changed before the retry.",
   };
-  const { status } = await writeOnce(values, lease, unknownOutcomeText, async (...releaseArgs) => {
+  const { status } = await releaseWithWrites(values, lease, unknownOutcomeText, async (...releaseArgs) => {
     const { wasHeld, work } = await values.writeAndRelease(key, write, ...releaseArgs);
     return { wasHeld, work: { status: work } };
   });
   if (status === "conflict") throw conflictError(key, lease.name, write.read);
 }
 
-function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, input: UpdateOptions) {
-  if (typeof key !== "string" || key.length === 0 || key.length > MAX_NAME_LENGTH || !isWellFormed(key))
+function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, inputOptions: UpdateOptions) {
+  if (
+    typeof key !== "string" ||
+    key.length === 0 ||
+    key.length > MAX_NAME_LENGTH ||
+    !isWellFormedUnicode(key)
+  )
     throw invalid(
       `update needs a key of 1 to ${MAX_NAME_LENGTH} UTF-16 code units, without lone surrogates.`,
     );
   if (typeof fn !== "function")
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
-  checkObject(input, "option");
-  const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...rest } = input;
+  checkObject(inputOptions, "option");
+  const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...acquireOptions } = inputOptions;
   checkName(name);
   if (valueTtlMs !== undefined) checkMs("valueTtlMs", valueTtlMs, 1, 365 * DAY_MS);
   if (initialValueTtlMs !== undefined) checkMs("initialValueTtlMs", initialValueTtlMs, 1, 365 * DAY_MS);
@@ -121,27 +130,32 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, in
       "pass either valueTtlMs (reset on every write) or initialValueTtlMs (new keys only), not both.",
     );
   const extraOptionNames = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
-  const options = parseOptions(rest, context.defaults, true, extraOptionNames);
+  const options = parseOptions(acquireOptions, context.defaults, true, extraOptionNames);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid('update needs its own lease, so it doesn\'t accept "attemptId" or "within".');
-  return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
+  return {
+    name,
+    ttls: { valueTtlMs, initialValueTtlMs },
+    release: parseReleaseMode(context, release),
+    options,
+  };
 }
 
-function checkResult(result: unknown): string | null | undefined {
+function checkCallbackResult(result: unknown): string | null | undefined {
   if (result === undefined || result === null) return result;
   if (typeof result !== "string")
     throw invalid(
       `the update callback returned a value of type ${typeof result}, so nothing was written. Return a string ` +
         "(use String or JSON.stringify), null to delete the key, or undefined to leave it unchanged.",
     );
-  if (!isWellFormed(result))
+  if (!isWellFormedUnicode(result))
     throw invalid(
       "the update callback returned a lone surrogate, which Redis cannot store; nothing was written.",
     );
   return result;
 }
 
-function isWellFormed(text: string): boolean {
+function isWellFormedUnicode(text: string): boolean {
   return !/\p{Cs}/u.test(text);
 }
 
@@ -158,9 +172,9 @@ function notUtf8Error(key: string, name: string): unknown {
 }
 
 function conflictError(key: string, name: string, read: ValueSnapshot): unknown {
-  const change = read.value === null ? "was created" : "expired or was changed or deleted";
+  const changeDescription = read.value === null ? "was created" : "expired or was changed or deleted";
   const message =
-    `the key ${JSON.stringify(key)} ${change} while the update callback ran, so nothing was written. Call update again ` +
+    `the key ${JSON.stringify(key)} ${changeDescription} while the update callback ran, so nothing was written. Call update again ` +
     "to use the current value. If this happens often, another writer isn't using the same lock and namespace.";
   return withLockNames(new HoldfastError("conflict", message), [name]);
 }

@@ -1,4 +1,4 @@
-import { instant, reliableMs } from "../clock.ts";
+import { instant, leaseValidityMs } from "../clock.ts";
 import type { LockKind } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { DAY_MS, TOKEN_PATTERN } from "../limits.ts";
@@ -19,27 +19,27 @@ export interface AdoptOptions {
 /** The holder must not rely on the lease until the store confirms it. */
 export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptions = {}): Lease {
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
-  const info = parseLeaseJSON(value);
-  const maxHoldMs = parseMaxHoldMs(renew, info.ttlMs);
+  const leaseInfo = parseLeaseJSON(value);
+  const maxHoldMs = parseMaxHoldMs(renew, leaseInfo.ttlMs);
   // The holder can't rely on this deadline, because `expiresAt` comes from another process's clock. The deadline only
   // exists to end a lease that's never extended. Set it at least one TTL away: the lease can have that much time left,
   // or more if the sender extended it by a longer duration.
   const { expiresAt } = value as LeaseJSON;
-  const reportedMs = expiresAt - Math.max(manager.clock.wall(), info.acquiredAt);
-  const ms = Math.max(reliableMs(info.ttlMs), Math.min(reportedMs, DAY_MS));
+  const reportedRemainingMs = expiresAt - Math.max(manager.clock.wall(), leaseInfo.acquiredAt);
+  const ms = Math.max(leaseValidityMs(leaseInfo.ttlMs), Math.min(reportedRemainingMs, DAY_MS));
   const deadline = { from: instant(manager.clock), ms };
-  return startLease(manager, info, deadline, { maxHoldMs, origin: "adopted" });
+  return startLease(manager, leaseInfo, deadline, { maxHoldMs, origin: "adopted" });
 }
 
 function parseLeaseJSON(value: unknown): LeaseInfo {
-  const json = value as LeaseJSON;
+  const leaseJson = value as LeaseJSON;
   const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
     throw invalid("adopt: this lease's JSON is from a newer version of Holdfast; upgrade this client.");
   if (version !== 1) throw invalid("adopt() needs the object from lease.toJSON(); parse JSON text first.");
-  const { mode, owner, attemptId, metadata, acquiredAt, expiresAt, ttlMs } = json;
-  const { names = [json.name], fences = [json.fence], weight = 1 } = json;
-  const kind: LockKind = json.kind ?? "mutex";
+  const { mode, owner, attemptId, metadata, acquiredAt, expiresAt, ttlMs } = leaseJson;
+  const { names = [leaseJson.name], fences = [leaseJson.fence], weight = 1 } = leaseJson;
+  const kind: LockKind = leaseJson.kind ?? "mutex";
   checkTtl(ttlMs);
   const fieldValidity = {
     names: Array.isArray(names) && names.length > 0,

@@ -1,7 +1,7 @@
 import type { RunInBackground } from "../background.ts";
 import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
-import { captureContext } from "../request-scope.ts";
+import { captureAsyncContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import { splitIntoChunks } from "./chunks.ts";
@@ -55,10 +55,13 @@ export function createCleanUp({
   clock,
   background,
   together,
-  scheduler = createScheduler(clock, captureContext()),
+  scheduler = createScheduler(clock, captureAsyncContext()),
 }: CleanUpContext): CleanUp {
-  async function send(tasks: readonly CleanupTask[], input: FailureCount): Promise<readonly unknown[]> {
-    const failures = typeof input === "number" ? input : input.failures;
+  async function sendCleanupTasks(
+    tasks: readonly CleanupTask[],
+    failureCount: FailureCount,
+  ): Promise<readonly unknown[]> {
+    const failures = typeof failureCount === "number" ? failureCount : failureCount.failures;
     const timeoutMs = Math.min(MIN_TIMEOUT_MS * 2 ** failures, MAX_TIMEOUT_MS);
     // The scheduler retries, so the store must not.
     const options: RunOptions = {
@@ -67,14 +70,14 @@ export function createCleanUp({
       attemptMs: timeoutMs,
       retryWhile: () => false,
     };
-    const [first, second] = tasks as [CleanupTask, CleanupTask?];
+    const [firstTask, secondTask] = tasks as [CleanupTask, CleanupTask?];
     try {
-      if (together && second) {
+      if (together && secondTask) {
         const orphans = tasks.flatMap((task) => task.orphans);
         await Promise.all(splitIntoChunks(orphans).map((chunk) => together(chunk, options)));
-      } else await first.sendAlone(options);
+      } else await firstTask.sendAlone(options);
     } catch (error) {
-      if (second || mayBeTemporary(error)) return tasks.map(() => error);
+      if (secondTask || mayBeTemporary(error)) return tasks.map(() => error);
     }
     for (const task of tasks) task.expire();
     return tasks.map(() => undefined);
@@ -87,10 +90,10 @@ export function createCleanUp({
     },
     add(expiresInMs, orphans, sendAlone) {
       const deadline = { from: instant(clock), ms: expiresInMs };
-      const completion = new Promise<void>((resolve) => {
+      const cleanupFinished = new Promise<void>((resolve) => {
         const task: CleanupTask = {
           names: orphans.map(({ name }) => name),
-          inContext: captureContext(),
+          inContext: captureAsyncContext(),
           leftMs: () => msUntil(clock, deadline),
           isUrgent: false,
           // This is longer than the request timeout, so a request normally settles first. A resend only happens if the
@@ -101,15 +104,17 @@ export function createCleanUp({
             resolve();
           },
           // Tasks that share a `send` function are batched. If the store can't batch, give each task its own function.
-          send: together ? send : (tasks: readonly CleanupTask[], failures) => send(tasks, failures),
+          send: together
+            ? sendCleanupTasks
+            : (tasks: readonly CleanupTask[], failures) => sendCleanupTasks(tasks, failures),
           orphans,
           sendAlone,
         };
         pendingTasks.add(task);
         scheduler.add(task);
       });
-      background(completion);
-      return completion;
+      background(cleanupFinished);
+      return cleanupFinished;
     },
     answered: scheduler.answered,
   };

@@ -20,14 +20,15 @@ const OUTDATED_FENCE = 0;
  *
  * @throws HoldfastError `refused` if there are other readers; LockLostError.
  */
-export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
+export function convert(sendConvert: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
-    await fetchMode(send, lease, retryOptionsFor(lease.budgetMs()));
+    await fetchMode(sendConvert, lease, retryOptionsFor(lease.budgetMs()));
     // If an earlier conversion got no response, it may have changed the fencing token. Resend that conversion first to
     // learn the current token.
     const pendingMode = lease.unansweredConversion;
-    if (pendingMode !== undefined && pendingMode !== mode) await sendConversion(send, lease, pendingMode);
-    const status = await sendConversion(send, lease, mode);
+    if (pendingMode !== undefined && pendingMode !== mode)
+      await sendConversion(sendConvert, lease, pendingMode);
+    const status = await sendConversion(sendConvert, lease, mode);
     if (status === "refused")
       throw new HoldfastError(
         "refused",
@@ -37,7 +38,7 @@ export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): 
   });
 }
 
-async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
+async function sendConversion(sendConvert: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
   lease.checkHeld();
   const { name, fence, terms: previousTerms } = lease;
   const weight = MODE_WEIGHTS[mode];
@@ -45,7 +46,7 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
   const options = retryOptionsFor(lease.budgetMs());
-  const reply = await send(name, previousTerms.claim, fence, mode, weight, options).catch((error) => {
+  const reply = await sendConvert(name, previousTerms.claim, fence, mode, weight, options).catch((error) => {
     // Only undo the local mode change on `kind-mismatch`. After any other error, the store may have converted the lease
     // on an earlier try.
     if (hasCode(error, "kind-mismatch")) {
@@ -67,13 +68,17 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
  * To test each mode, this sends a conversion to that mode with an outdated fencing token. The store treats the request
  * as a retry, so it changes nothing. If the lease is already in that mode, the store returns the current token.
  */
-export async function fetchMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
+export async function fetchMode(
+  sendConvert: SendConvert,
+  lease: LeaseState,
+  options: RunOptions,
+): Promise<void> {
   if (!lease.needsModeCheck) return;
   const { terms } = lease;
   const { claim, mode: knownMode } = terms;
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
-    const reply = await send(lease.name, claim, OUTDATED_FENCE, mode, MODE_WEIGHTS[mode], options);
+    const reply = await sendConvert(lease.name, claim, OUTDATED_FENCE, mode, MODE_WEIGHTS[mode], options);
     // Another call finished first, or this client converted the lease in the meantime.
     if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;

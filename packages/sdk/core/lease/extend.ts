@@ -21,7 +21,7 @@ export interface ExtendContext {
   readonly commands: ManagerCommands;
 }
 
-export interface Extension {
+export interface LeaseExtension {
   readonly lease: LeaseState;
   readonly ttlMs: number;
 }
@@ -41,21 +41,25 @@ export interface TimedExtendReply extends ExtendReply {
 /** Extends leases in one request, or multiple if the names are long. Returns one result per lease. Never rejects. */
 export async function sendExtensions(
   context: ExtendContext,
-  extensions: readonly Extension[],
+  extensions: readonly LeaseExtension[],
   options: RunOptions,
 ): Promise<TimedExtendReply[]> {
   const { clock } = context;
   const startedAt = instant(clock);
-  const needModeCheck = extensions.filter(({ lease }) => lease.needsModeCheck);
-  const failures = needModeCheck.length > 0 ? await fetchModes(context, needModeCheck, options) : undefined;
-  const rows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
+  const extensionsNeedingMode = extensions.filter(({ lease }) => lease.needsModeCheck);
+  const modeCheckErrors =
+    extensionsNeedingMode.length > 0 ? await fetchModes(context, extensionsNeedingMode, options) : undefined;
+  const extendRows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
     terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
   );
-  const replies = await extendNames(context, rows, options);
+  const replies = await extendNames(context, extendRows, options);
   return extensions.map(({ lease }) => {
     const reply = combineReplies(replies.splice(0, lease.terms.names.length));
-    const failure = failures?.has(lease) && { remainingMs: -1, error: failures.get(lease) };
-    return { ...reply, ...failure, durationMs: elapsedMs(clock, startedAt) };
+    const modeCheckFailure = modeCheckErrors?.has(lease) && {
+      remainingMs: -1,
+      error: modeCheckErrors.get(lease),
+    };
+    return { ...reply, ...modeCheckFailure, durationMs: elapsedMs(clock, startedAt) };
   });
 }
 
@@ -74,24 +78,24 @@ export function applyExtension(emit: Emit, lease: LeaseState, reply: TimedExtend
 /** Returns an error for each lease whose mode is still unknown. Holders must not rely on those leases yet. */
 async function fetchModes(
   { commands }: ExtendContext,
-  extensions: readonly Extension[],
+  extensions: readonly LeaseExtension[],
   options: RunOptions,
 ): Promise<Map<LeaseState, unknown>> {
-  const failures = new Map<LeaseState, unknown>();
-  const send = commands.convert?.bind(commands);
-  const fetchLeaseMode = ({ lease }: Extension) =>
-    send && fetchMode(send, lease, options).catch((error) => failures.set(lease, error));
+  const modeCheckErrors = new Map<LeaseState, unknown>();
+  const sendConvert = commands.convert?.bind(commands);
+  const fetchLeaseMode = ({ lease }: LeaseExtension) =>
+    sendConvert && fetchMode(sendConvert, lease, options).catch((error) => modeCheckErrors.set(lease, error));
   await Promise.all(extensions.map(fetchLeaseMode));
-  return failures;
+  return modeCheckErrors;
 }
 
 /** Returns one result per row. Never rejects. */
 export async function extendNames(
   { clock, commands }: ExtendContext,
-  rows: readonly (Claim & { name: string; ttlMs: number })[],
+  extendRows: readonly (Claim & { name: string; ttlMs: number })[],
   options: RunOptions,
 ): Promise<ExtendReply[]> {
-  async function sendChunk(chunk: typeof rows): Promise<ExtendReply[]> {
+  async function sendChunk(chunk: typeof extendRows): Promise<ExtendReply[]> {
     let sentAt = instant(clock);
     const onSend = () => {
       sentAt = instant(clock);
@@ -106,13 +110,13 @@ export async function extendNames(
       return chunk.map(() => ({ sentAt, remainingMs: -1, error }));
     }
   }
-  return (await Promise.all(splitIntoChunks(rows).map(sendChunk))).flat();
+  return (await Promise.all(splitIntoChunks(extendRows).map(sendChunk))).flat();
 }
 
 /** The lease is lost if any of its locks is. To be safe, time is measured from the earliest request. */
 export function combineReplies(replies: readonly ExtendReply[]): ExtendReply {
-  const { sentAt } = replies.reduce((earliest, next) =>
-    next.sentAt.now < earliest.sentAt.now ? next : earliest,
+  const { sentAt } = replies.reduce((earliestReply, nextReply) =>
+    nextReply.sentAt.now < earliestReply.sentAt.now ? nextReply : earliestReply,
   );
   if (replies.some(({ remainingMs }) => remainingMs === 0)) return { sentAt, remainingMs: 0 };
   const failedReply = replies.find(({ remainingMs }) => remainingMs < 0);

@@ -17,14 +17,14 @@ export interface LeaseInfo {
 }
 
 export function coversTarget(
-  info: LeaseInfo,
+  leaseInfo: LeaseInfo,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,
 ): boolean {
-  return info.names.includes(name) && info.kind === kind && info.weight >= weight;
+  return leaseInfo.names.includes(name) && leaseInfo.kind === kind && leaseInfo.weight >= weight;
 }
 
-export function toLeaseJSON(info: LeaseInfo, expiresAt: number): LeaseJSON {
-  const { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs } = info;
+export function toLeaseJSON(leaseInfo: LeaseInfo, expiresAt: number): LeaseJSON {
+  const { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs } = leaseInfo;
   return {
     version: 1,
     name: names[0] ?? "",
@@ -46,6 +46,6 @@ export const FULL_TTL_FRACTION = 0.9;
 const MAX_TYPICAL_REPLY_MS = 1000;
 
 /** How much of the TTL can normally elapse before the caller receives the lease. Anything more indicates a stall. */
-export function typicalDelayMs(ttlMs: number): number {
+export function typicalGrantDelayMs(ttlMs: number): number {
   return Math.max(ttlMs * (1 - FULL_TTL_FRACTION), MAX_TYPICAL_REPLY_MS);
 }

@@ -4,8 +4,8 @@ import {
   elapsedMs,
   type Instant,
   instant,
+  leaseValidityMs,
   msUntil,
-  reliableMs,
 } from "../clock.ts";
 import { invalid, LockLostError, type LossReason } from "../errors.ts";
 import type { Emit } from "../events.ts";
@@ -15,8 +15,8 @@ import { LeaseTimer } from "./lease-timer.ts";
 
 export type LeaseOrigin = "granted" | "adopted";
 
-const CLOSED_CAUSE = "its client was closed";
-const REVOKED_CAUSE = "its client was closed or has released all leases";
+const CLIENT_CLOSED_CAUSE = "its client was closed";
+const LEASE_REVOKED_CAUSE = "its client was closed or has released all leases";
 
 /** Abort reasons created by `close()`. Derived signals share the same reason. */
 const leaseByCloseReason = /* @__PURE__ */ new WeakMap<object, LeaseState>();
@@ -71,35 +71,35 @@ export class LeaseState {
   readonly #stopListeners: (() => void)[] = [];
   /** Why the lease's own client is giving it up. */
   #stopCause: string | undefined;
-  #terms: LeaseInfo;
+  #leaseInfo: LeaseInfo;
   #deadline: Deadline;
-  #isConfirmed: boolean;
+  #isConfirmedByStore: boolean;
   #endReason: LossReason | "released" | undefined;
   #latestOperation: Promise<unknown> = Promise.resolve();
 
-  constructor(clock: Clock, emit: Emit, terms: LeaseInfo, deadline: Deadline, origin: LeaseOrigin) {
+  constructor(clock: Clock, emit: Emit, leaseInfo: LeaseInfo, deadline: Deadline, origin: LeaseOrigin) {
     this.#clock = clock;
     this.#emit = emit;
     this.#origin = origin;
     this.#heldSince = instant(clock);
-    this.#terms = terms;
+    this.#leaseInfo = leaseInfo;
     this.#deadline = deadline;
-    this.#isConfirmed = origin === "granted";
-    this.isModeKnown = origin === "granted" || terms.kind !== "readwrite";
+    this.#isConfirmedByStore = origin === "granted";
+    this.isModeKnown = origin === "granted" || leaseInfo.kind !== "readwrite";
     this.#timer = new LeaseTimer(clock, { dueInMs: () => this.leftMs(), onTimer: () => this.expireIfDue() });
     this.#timer.set();
   }
 
   get terms(): LeaseInfo {
-    return this.#terms;
+    return this.#leaseInfo;
   }
 
   get name(): string {
-    return this.#terms.names[0] ?? "";
+    return this.#leaseInfo.names[0] ?? "";
   }
 
   get fence(): number {
-    return Math.max(...this.#terms.fences);
+    return Math.max(...this.#leaseInfo.fences);
   }
 
   /** When the lease expires, measured from the request that acquired or last extended it. */
@@ -111,12 +111,12 @@ export class LeaseState {
    * False for an adopted lease until the store extends it, because its expiration came from another process's clock.
    */
   get isConfirmed(): boolean {
-    return this.#isConfirmed;
+    return this.#isConfirmedByStore;
   }
 
   /** An adopted mutex lease may really be a read/write lease, because legacy builds omitted `kind` from lease JSON. */
   get mayBeReadWrite(): boolean {
-    const { kind } = this.#terms;
+    const { kind } = this.#leaseInfo;
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
   }
 
@@ -124,7 +124,7 @@ export class LeaseState {
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
     const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
-    return isInOtherProcess && this.#terms.kind === "readwrite" && this.#terms.mode === "exclusive";
+    return isInOtherProcess && this.#leaseInfo.kind === "readwrite" && this.#leaseInfo.mode === "exclusive";
   }
 
   get hasEnded(): boolean {
@@ -144,7 +144,7 @@ export class LeaseState {
 
   /** Whether `close()` aborted the signal. If so, the callback may have stopped partway, so its result is discarded. */
   get isGivenUp(): boolean {
-    return this.#stopCause === CLOSED_CAUSE;
+    return this.#stopCause === CLIENT_CLOSED_CAUSE;
   }
 
   lostError(reason: LossReason): LockLostError {
@@ -160,7 +160,7 @@ export class LeaseState {
   }
 
   budgetMs(): number {
-    return this.#isConfirmed ? Math.max(this.leftMs(), 0) : this.#terms.ttlMs;
+    return this.#isConfirmedByStore ? Math.max(this.leftMs(), 0) : this.#leaseInfo.ttlMs;
   }
 
   heldMs(): number {
@@ -183,7 +183,7 @@ export class LeaseState {
   recordRemaining(sentAt: Instant, remainingMs: number): void {
     // If the process was suspended, the deadline may have passed before any timer fired. The lease then stays lost,
     // whatever the store reports.
-    if (this.#isConfirmed) this.expireIfDue();
+    if (this.#isConfirmedByStore) this.expireIfDue();
     if (this.#endReason) return;
     if (remainingMs === 0) {
       if (!this.isReleasing) this.lose(this.leftMs() > 0 ? "taken" : "expired");
@@ -199,14 +199,15 @@ export class LeaseState {
    */
   recordRenewal(sentAt: Instant, remainingMs: number): void {
     if (this.#endReason) return;
-    const deadline = { from: sentAt, ms: reliableMs(remainingMs) };
-    if (!this.#isConfirmed || msUntil(this.#clock, deadline) > this.leftMs()) this.#deadline = deadline;
-    this.#isConfirmed = true;
+    const deadline = { from: sentAt, ms: leaseValidityMs(remainingMs) };
+    if (!this.#isConfirmedByStore || msUntil(this.#clock, deadline) > this.leftMs())
+      this.#deadline = deadline;
+    this.#isConfirmedByStore = true;
     this.#timer.set();
   }
 
   recordMode(mode: LeaseMode, weight: number, fence: number): void {
-    this.#terms = { ...this.#terms, mode, weight, fences: [fence] };
+    this.#leaseInfo = { ...this.#leaseInfo, mode, weight, fences: [fence] };
   }
 
   /** Called before each access, since timers fire late after a process was frozen. */
@@ -225,7 +226,7 @@ export class LeaseState {
   /** Aborts the signal before `close()` releases the lease. The lease is still held and renewed. */
   askToStop(): void {
     if (this.hasEnded) return;
-    this.#stopCause ??= CLOSED_CAUSE;
+    this.#stopCause ??= CLIENT_CLOSED_CAUSE;
     flushListeners(this.#stopListeners);
   }
 
@@ -242,7 +243,7 @@ export class LeaseState {
 
   /** Marks the lease as lost because its own client is giving it up. The client must then release it in the store. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
-    this.#stopCause ??= isClosing ? CLOSED_CAUSE : REVOKED_CAUSE;
+    this.#stopCause ??= isClosing ? CLIENT_CLOSED_CAUSE : LEASE_REVOKED_CAUSE;
     this.lose("taken");
   }
 

@@ -4,7 +4,7 @@ import { backgroundTimer, type Clock, foregroundTimer } from "../clock.ts";
  * Timers and the monotonic clock stop while a machine is suspended, so check the wall clock this often to catch missed
  * deadlines.
  */
-const MAX_DELAY_MS = 1000;
+const MAX_TIMER_DELAY_MS = 1000;
 
 interface TimerOwner {
   /** Milliseconds until `onTimer` is due, according to whichever clock has advanced more. */
@@ -20,7 +20,7 @@ interface TimerOwner {
 export class LeaseTimer {
   readonly #clock: Clock;
   readonly #owner: TimerOwner;
-  #handle: unknown;
+  #timerHandle: unknown;
   /** When the timer will fire, on the monotonic clock. */
   #firesAt = Number.POSITIVE_INFINITY;
   #keepAliveCount = 0;
@@ -31,12 +31,12 @@ export class LeaseTimer {
   }
 
   set(): void {
-    const delayMs = Math.max(Math.min(this.#owner.dueInMs(), MAX_DELAY_MS), 0);
+    const delayMs = Math.max(Math.min(this.#owner.dueInMs(), MAX_TIMER_DELAY_MS), 0);
     const firesAt = this.#clock.now() + delayMs;
     if (firesAt >= this.#firesAt) return;
-    this.#clock.clearTimeout(this.#handle);
+    this.#clock.clearTimeout(this.#timerHandle);
     this.#firesAt = firesAt;
-    this.#handle = (this.#keepAliveCount > 0 ? foregroundTimer : backgroundTimer)(
+    this.#timerHandle = (this.#keepAliveCount > 0 ? foregroundTimer : backgroundTimer)(
       this.#clock,
       this.#fire,
       delayMs,
@@ -45,8 +45,8 @@ export class LeaseTimer {
 
   /** Stops the timer permanently and releases its context. */
   clear(): void {
-    this.#clock.clearTimeout(this.#handle);
-    this.#handle = undefined;
+    this.#clock.clearTimeout(this.#timerHandle);
+    this.#timerHandle = undefined;
     this.#firesAt = Number.NEGATIVE_INFINITY;
   }
 
@@ -54,15 +54,15 @@ export class LeaseTimer {
   keepAlive(): () => void {
     const adjustKeepAlive = (delta: 1 | -1) => {
       this.#keepAliveCount += delta;
-      const timer = this.#handle as { ref?(): void; unref?(): void } | undefined;
+      const timer = this.#timerHandle as { ref?(): void; unref?(): void } | undefined;
       if (this.#keepAliveCount > 0) timer?.ref?.();
       else timer?.unref?.();
     };
     adjustKeepAlive(1);
-    let hasEnded = false;
+    let hasKeepAliveEnded = false;
     return () => {
-      if (!hasEnded) adjustKeepAlive(-1);
-      hasEnded = true;
+      if (!hasKeepAliveEnded) adjustKeepAlive(-1);
+      hasKeepAliveEnded = true;
     };
   }
 

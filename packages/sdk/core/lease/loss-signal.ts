@@ -7,7 +7,7 @@ import type { LeaseState } from "./lease-state.ts";
  * reads of the signal isn't enough, because some APIs, such as browser `fetch`, react to an abort without reading the
  * signal's properties.
  */
-const NOTICE_WINDOW_MS = 50;
+const LOSS_NOTICED_WINDOW_MS = 50;
 
 export class LossSignal {
   readonly #clock: Clock;
@@ -41,7 +41,7 @@ export class LossSignal {
 
   get wasNoticed(): boolean {
     if (this.#wasLossObserved) return true;
-    return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < NOTICE_WINDOW_MS;
+    return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < LOSS_NOTICED_WINDOW_MS;
   }
 
   /** Call this when the holder reads the lease's state. */

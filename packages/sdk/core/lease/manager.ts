@@ -1,7 +1,7 @@
 import type { RunInBackground } from "../background.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
-import { captureContext, type RunInContext } from "../request-scope.ts";
+import { captureAsyncContext, type RunInAsyncContext } from "../request-scope.ts";
 import { type CleanUp, createCleanUp } from "./cleanup.ts";
 import type { ManagerCommands } from "./extend.ts";
 import type { LeaseInfo } from "./lease-info.ts";
@@ -19,7 +19,7 @@ export class LeaseManager {
   readonly leases: Set<LeaseState> = new Set();
   /** Number of pending releases, including background ones. */
   openReleases = 0;
-  onHandOver: ((info: LeaseInfo) => void) | undefined;
+  onHandOver: ((leaseInfo: LeaseInfo) => void) | undefined;
 
   /** @param inSharedContext - The context for work involving multiple leases. */
   constructor(
@@ -27,20 +27,25 @@ export class LeaseManager {
     emit: Emit,
     commands: ManagerCommands,
     background: RunInBackground,
-    inSharedContext: RunInContext = captureContext(),
+    inSharedContext: RunInAsyncContext = captureAsyncContext(),
   ) {
     this.clock = clock;
     this.emit = emit;
     this.commands = commands;
     this.background = background;
     // Use separate schedulers so that after an outage, renewals don't wait behind the cleanup of failed calls.
-    const scheduler = () => createScheduler(clock, inSharedContext, (name) => commands.slotOf(name));
-    this.renewer = new Renewer({ clock, emit, commands, background }, scheduler());
-    this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler: scheduler() });
+    const newScheduler = () => createScheduler(clock, inSharedContext, (name) => commands.slotOf(name));
+    this.renewer = new Renewer({ clock, emit, commands, background }, newScheduler());
+    this.cleanUp = createCleanUp({
+      clock,
+      background,
+      together: commands.cancelAll,
+      scheduler: newScheduler(),
+    });
   }
 
-  track(info: LeaseInfo, deadline: Deadline, origin: LeaseOrigin): LeaseState {
-    const lease = new LeaseState(this.clock, this.emit, info, deadline, origin);
+  track(leaseInfo: LeaseInfo, deadline: Deadline, origin: LeaseOrigin): LeaseState {
+    const lease = new LeaseState(this.clock, this.emit, leaseInfo, deadline, origin);
     this.leases.add(lease);
     lease.onEnd(() => this.leases.delete(lease));
     return lease;

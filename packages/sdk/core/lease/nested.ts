@@ -17,22 +17,22 @@ const OUTERMOST_LEASE = Symbol.for("holdfast.outermost");
  * Creates a nested view of a lease on the same lock, sharing its owner, fencing token, and deadline. Releasing the view
  * only ends that level. The lock is released with the outermost lease.
  *
- * @throws LockLostError or HoldfastError `invalid-argument` if `outer` has ended or doesn't cover the target; the
+ * @throws LockLostError or HoldfastError `invalid-argument` if `outerLease` has ended or doesn't cover the target; the
  * signal's reason if aborted.
  */
 export async function createNestedLease(
   manager: LeaseManager,
-  outer: Lease,
+  outerLease: Lease,
   target: Target,
   signal: AbortSignal | undefined,
 ): Promise<Lease> {
-  const lease = getOutermostLease(outer);
-  checkCovers(lease, target);
+  const lease = getOutermostLease(outerLease);
+  checkCoversTarget(lease, target);
   signal?.throwIfAborted();
   // Nested work starts immediately, so first verify that an adopted lease is still held.
   if (!lease.leaseState.isConfirmed) await lease.extend();
   if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, target.name);
-  checkCovers(lease, target);
+  checkCoversTarget(lease, target);
   signal?.throwIfAborted();
   return createNestedView(lease, target);
 }
@@ -44,7 +44,7 @@ export function getOutermostLease(value: Lease): HeldLease {
   return lease;
 }
 
-function checkCovers(lease: HeldLease, target: Target): void {
+function checkCoversTarget(lease: HeldLease, target: Target): void {
   lease.checkHeld();
   if (coversTarget(lease.leaseState.terms, target)) return;
   const { name, kind, weight } = target;
@@ -64,8 +64,8 @@ async function checkSameLock(
   { leaseState: state }: HeldLease,
   name: string,
 ): Promise<void> {
-  const rows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
-  const reply = combineReplies(await extendNames(manager, rows, retryOptionsFor(state.budgetMs())));
+  const extendRows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
+  const reply = combineReplies(await extendNames(manager, extendRows, retryOptionsFor(state.budgetMs())));
   if (reply.error !== undefined) throw reply.error;
   if (reply.remainingMs === 0)
     throw invalid(

@@ -29,7 +29,7 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
   if (loss) {
     // A lost lease may still need releasing, in two cases. A lease that expired locally lasts slightly longer on the
     // server. A multi-lock lease that had one lock taken still holds the rest.
-    if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(manager, lease);
+    if (loss !== "taken" || lease.terms.names.length > 1) void releaseInBackground(manager, lease);
     return emitReleased(manager, lease, loss === "taken" ? "lost" : "expired");
   }
   lease.finish();
@@ -41,7 +41,7 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
       await sendRelease(manager, lease, createReleaseSender(manager, lease), options),
     );
   } catch (error) {
-    if (mayBeTemporary(error)) void releaseLater(manager, lease);
+    if (mayBeTemporary(error)) void releaseInBackground(manager, lease);
     throw error;
   }
 }
@@ -72,7 +72,7 @@ export async function releaseWith(
 }
 
 /** Resolves once the lease is released or expired. */
-export async function releaseLater(manager: LeaseManager, lease: LeaseState): Promise<void> {
+export async function releaseInBackground(manager: LeaseManager, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
   const orphans = names.map((name) => ({ name, claim }));
   manager.openReleases++;
@@ -81,8 +81,8 @@ export async function releaseLater(manager: LeaseManager, lease: LeaseState): Pr
 }
 
 function createReleaseSender({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
-  const rows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
-  return (options) => commands.release(rows, terms.claim, options);
+  const releaseRows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
+  return (options) => commands.release(releaseRows, terms.claim, options);
 }
 
 async function sendRelease(

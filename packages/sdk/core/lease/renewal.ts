@@ -1,25 +1,25 @@
 import { type Clock, instant, msUntil } from "../clock.ts";
-import { captureContext, type RunInContext } from "../request-scope.ts";
+import { captureAsyncContext, type RunInAsyncContext } from "../request-scope.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 
 /** Renew when this fraction of the lease remains, leaving that much time to survive an outage. */
-const RENEW_AT_FRACTION = 2 / 3;
+const RENEW_AT_REMAINING_FRACTION = 2 / 3;
 
 interface RenewalListener {
-  onDue(): void;
-  onLimit(): void;
+  onRenewalDue(): void;
+  onMaxHold(): void;
 }
 
 /** Decides when to renew a lease. `Renewer` sends the requests. */
 export class Renewal {
   readonly lease: LeaseState;
   /** The context of the call that acquired the lease. */
-  readonly inContext: RunInContext = captureContext();
+  readonly inContext: RunInAsyncContext = captureAsyncContext();
   readonly #clock: Clock;
   readonly #maxHold: NonNullable<LeaseState["maxHold"]>;
   readonly #timer: LeaseTimer;
-  #isRequested = false;
+  #isRenewalRequested = false;
 
   constructor(clock: Clock, lease: LeaseState, maxHoldMs: number, listener: RenewalListener) {
     this.lease = lease;
@@ -30,8 +30,8 @@ export class Renewal {
       dueInMs: () => Math.min(this.#msUntilMaxHold(), this.dueInMs()),
       onTimer: () => {
         if (lease.hasEnded) return;
-        if (this.#msUntilMaxHold() <= 0) listener.onLimit();
-        else if (this.dueInMs() <= 0) listener.onDue();
+        if (this.#msUntilMaxHold() <= 0) listener.onMaxHold();
+        else if (this.dueInMs() <= 0) listener.onRenewalDue();
       },
     });
     this.#timer.set();
@@ -43,19 +43,19 @@ export class Renewal {
   }
 
   dueInMs(): number {
-    if (this.#isRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
+    if (this.#isRenewalRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
     // Renew an adopted lease immediately, because it may be about to expire.
     if (!this.lease.isConfirmed) return 0;
-    return this.lease.leftMs() - this.leaseDurationMs * RENEW_AT_FRACTION;
+    return this.lease.leftMs() - this.leaseDurationMs * RENEW_AT_REMAINING_FRACTION;
   }
 
   /** Call after passing the renewal to the scheduler, which retries until the store responds. */
   markRequested(): void {
-    this.#isRequested = true;
+    this.#isRenewalRequested = true;
   }
 
   renewed(ttlMs: number): void {
-    this.#isRequested = false;
+    this.#isRenewalRequested = false;
     if (ttlMs < this.lease.terms.ttlMs) this.#maxHold.isReached = true;
     this.#timer.set();
   }

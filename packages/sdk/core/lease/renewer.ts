@@ -8,20 +8,20 @@ import type { Scheduler } from "./scheduler.ts";
 
 /** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */
 const EARLY_RENEWAL_FRACTION = 1 / 4;
-const RESEND_FRACTION = 1 / 4;
-const MIN_RESEND_MS = 500;
+const RESEND_DELAY_FRACTION = 1 / 4;
+const MIN_RESEND_DELAY_MS = 500;
 /**
  * Timeout for a request sent while an earlier one is still in flight. It's short so that these requests don't use up
  * the six connections that a Worker is allowed.
  */
-const RESENT_BUDGET_MS = 2000;
+const RESENT_REQUEST_TIMEOUT_MS = 2000;
 
 /**
  * Delay before resending an unanswered renewal. The delay shrinks to half a second as expiration nears. A lease
  * therefore survives an outage if at least a second plus one round trip is left on the lease when the outage ends.
  */
 function resendAfterMs(leftMs: number): number {
-  return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);
+  return Math.max(leftMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);
 }
 
 interface RenewalTask extends Task {
@@ -40,13 +40,13 @@ export class Renewer {
     this.#scheduler = scheduler;
   }
 
-  start(lease: LeaseState, maxHoldMs: number, onLimit: () => void): void {
+  start(lease: LeaseState, maxHoldMs: number, onMaxHold: () => void): void {
     const { clock, background } = this.#context;
     const renewal = new Renewal(clock, lease, maxHoldMs, {
-      onDue: () => this.#scheduleDueRenewals(task),
-      onLimit() {
+      onRenewalDue: () => this.#scheduleDueRenewals(task),
+      onMaxHold() {
         lease.lose("max-hold");
-        onLimit();
+        onMaxHold();
       },
     });
     let endKeepAlive = () => {};
@@ -64,8 +64,8 @@ export class Renewer {
       leftMs: () => (lease.hasEnded ? 0 : lease.leftMs()),
       isUrgent: true,
       resendAfterMs: () => resendAfterMs(lease.leftMs()),
-      expire: () => this.#stop(task),
-      send: this.#send,
+      expire: () => this.#stopRenewal(task),
+      send: this.#sendRenewals,
     };
     this.#tasks.add(task);
     lease.onEnd(task.expire);
@@ -74,10 +74,10 @@ export class Renewer {
 
   /** Stops all renewals without ending the leases. */
   stopAll(): void {
-    for (const task of this.#tasks) this.#stop(task);
+    for (const task of this.#tasks) this.#stopRenewal(task);
   }
 
-  #stop(task: RenewalTask): void {
+  #stopRenewal(task: RenewalTask): void {
     task.renewal.stop();
     this.#tasks.delete(task);
     this.#scheduler.delete(task);
@@ -88,8 +88,9 @@ export class Renewer {
     let nameCount = 0;
     for (const task of [dueTask, ...this.#tasks]) {
       const { renewal } = task;
-      const earlyMs = nameCount < MAX_BATCH_NAMES ? renewal.leaseDurationMs * EARLY_RENEWAL_FRACTION : 0;
-      if (renewal.dueInMs() > earlyMs) continue;
+      const earlyRenewalMs =
+        nameCount < MAX_BATCH_NAMES ? renewal.leaseDurationMs * EARLY_RENEWAL_FRACTION : 0;
+      if (renewal.dueInMs() > earlyRenewalMs) continue;
       nameCount += task.names.length;
       renewal.markRequested();
       // Move the task to the end of the set so the others go first next time.
@@ -99,7 +100,7 @@ export class Renewer {
     }
   }
 
-  readonly #send = async (
+  readonly #sendRenewals = async (
     tasks: readonly RenewalTask[],
     _failures: FailureCount,
     isResent = false,
@@ -111,7 +112,7 @@ export class Renewer {
     const maxBudgetMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
     const replies = await sendExtensions(this.#context, extensions, {
       background: true,
-      budgetMs: isResent ? Math.min(maxBudgetMs, RESENT_BUDGET_MS) : maxBudgetMs,
+      budgetMs: isResent ? Math.min(maxBudgetMs, RESENT_REQUEST_TIMEOUT_MS) : maxBudgetMs,
       // Leave retries to the scheduler, which knows what's most urgent.
       retryWhile: () => false,
     });
@@ -120,12 +121,12 @@ export class Renewer {
       // If the store rejected the whole batch, a single lease may be the cause, so don't apply the error to every
       // lease. The retry determines each lease's outcome.
       if (tasks.length > 1 && isRejection(reply.error)) continue;
-      renewal.inContext(() => this.#apply(renewal, reply, extensions[i]?.ttlMs ?? 0));
+      renewal.inContext(() => this.#applyReply(renewal, reply, extensions[i]?.ttlMs ?? 0));
     }
     return replies.map(({ error }) => error);
   };
 
-  #apply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
+  #applyReply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, reply);
     // A lease that the store no longer has normally ends locally, but it stays open while a release is in flight.
     // Renewing such a lease again would be pointless.

@@ -1,12 +1,12 @@
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { hasCode } from "../errors.ts";
-import type { RunInContext } from "../request-scope.ts";
+import type { RunInAsyncContext } from "../request-scope.ts";
 import { backoffMs } from "../store/retry.ts";
 
 /** A background request that renews a lease or cleans up after a failed call. */
 export interface Task {
   readonly names: readonly string[];
-  readonly inContext: RunInContext;
+  readonly inContext: RunInAsyncContext;
   /** Milliseconds until the task expires. */
   leftMs(): number;
   /** Called when `leftMs` runs out. */
@@ -53,7 +53,7 @@ interface BatchRequest {
 
 export const MAX_BATCH_NAMES = 100;
 /** After a failure, batches shrink to this fraction, in case the batch's size or one of its locks was the cause. */
-const SHRINK_FACTOR = 1 / 10;
+const BATCH_SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
 const MAX_CONCURRENT_REQUESTS = 8;
 
@@ -67,107 +67,110 @@ const MAX_CONCURRENT_REQUESTS = 8;
  */
 export class RequestBatcher {
   readonly #clock: Clock;
-  readonly #inSharedContext: RunInContext;
+  readonly #inSharedContext: RunInAsyncContext;
   readonly #onEmpty: () => void;
-  readonly #entries = new Map<Task, TaskEntry>();
+  readonly #entryByTask = new Map<Task, TaskEntry>();
   /** In-flight requests that aren't overdue. */
-  readonly #requests = new Set<BatchRequest>();
-  #overdueRequests = 0;
-  #failures = 0;
+  readonly #inFlightRequests = new Set<BatchRequest>();
+  #overdueRequestCount = 0;
+  #consecutiveFailures = 0;
   /** Concurrency limit for non-urgent tasks. Drops to one after a failure and grows by one per success. */
   #concurrencyLimit = MAX_CONCURRENT_REQUESTS;
   /** Batch size limit, adjusted to what the store accepts. */
-  #maxNames = MAX_BATCH_NAMES;
+  #maxBatchNames = MAX_BATCH_NAMES;
   /**
    * When the current backoff began. A timer alone isn't enough, because Workers drop timers when the request that set
    * them ends.
    */
-  #pausedSince = Number.NEGATIVE_INFINITY;
+  #backoffStartedAt = Number.NEGATIVE_INFINITY;
   #timer: unknown;
-  #isScheduled = false;
+  #isRunScheduled = false;
 
-  constructor(clock: Clock, inSharedContext: RunInContext, onEmpty: () => void) {
+  constructor(clock: Clock, inSharedContext: RunInAsyncContext, onEmpty: () => void) {
     this.#clock = clock;
     this.#inSharedContext = inSharedContext;
     this.#onEmpty = onEmpty;
   }
 
   add(task: Task): void {
-    this.#entries.set(task, { task, failures: 0, retryAt: 0, isSent: false });
-    this.#schedule();
+    this.#entryByTask.set(task, { task, failures: 0, retryAt: 0, isSent: false });
+    this.#scheduleRun();
   }
 
   delete(task: Task): void {
-    if (this.#entries.delete(task)) this.#schedule();
+    if (this.#entryByTask.delete(task)) this.#scheduleRun();
   }
 
   resume(): void {
-    if (this.#failures === 0) return;
-    this.#failures = 0;
-    this.#schedule();
+    if (this.#consecutiveFailures === 0) return;
+    this.#consecutiveFailures = 0;
+    this.#scheduleRun();
   }
 
-  /** Defers `#run` so that tasks added together share a request. */
-  readonly #schedule = (): void => {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
+  /** Defers `#sendDueBatches` so that tasks added together share a request. */
+  readonly #scheduleRun = (): void => {
+    if (this.#isRunScheduled) return;
+    this.#isRunScheduled = true;
     this.#inSharedContext(() => {
-      this.#isScheduled = false;
+      this.#isRunScheduled = false;
       this.#clock.clearTimeout(this.#timer);
-      this.#run();
+      this.#sendDueBatches();
     });
   };
 
-  #run(): void {
+  #sendDueBatches(): void {
     const now = this.#clock.now();
     let resendAfterMs = Number.POSITIVE_INFINITY;
-    for (const task of this.#entries.keys()) {
+    for (const task of this.#entryByTask.keys()) {
       if (task.leftMs() > 0) resendAfterMs = Math.min(resendAfterMs, task.resendAfterMs());
-      else if (this.#entries.delete(task)) task.expire();
+      else if (this.#entryByTask.delete(task)) task.expire();
     }
-    if (this.#entries.size === 0) {
+    if (this.#entryByTask.size === 0) {
       this.#onEmpty();
       return;
     }
-    for (const request of this.#requests)
+    for (const request of this.#inFlightRequests)
       if (now >= request.sentAt + resendAfterMs) this.#markOverdue(request);
 
-    const resumesAt = this.#pausedSince + retryDelayMs(this.#failures, resendAfterMs);
-    while (now >= resumesAt && this.#hasCapacity()) {
+    const backoffEndsAt = this.#backoffStartedAt + retryDelayMs(this.#consecutiveFailures, resendAfterMs);
+    while (now >= backoffEndsAt && this.#hasCapacity()) {
       const entries = this.#nextBatch(now);
       if (entries.length === 0) break;
-      void this.#send({ entries, sentAt: now });
+      void this.#sendBatch({ entries, sentAt: now });
     }
     this.#timer = backgroundTimer(
       this.#clock,
-      this.#schedule,
-      this.#nextRunAt(resumesAt, resendAfterMs) - now,
+      this.#scheduleRun,
+      this.#nextRunAt(backoffEndsAt, resendAfterMs) - now,
     );
   }
 
   #hasCapacity(): boolean {
-    if (this.#failures > 0) return this.#requests.size === 0;
-    const isUrgent = [...this.#entries.keys()].some((task) => task.isUrgent);
-    return this.#requests.size < (isUrgent ? MAX_CONCURRENT_REQUESTS : this.#concurrencyLimit);
+    if (this.#consecutiveFailures > 0) return this.#inFlightRequests.size === 0;
+    const hasUrgentTask = [...this.#entryByTask.keys()].some((task) => task.isUrgent);
+    return this.#inFlightRequests.size < (hasUrgentTask ? MAX_CONCURRENT_REQUESTS : this.#concurrencyLimit);
   }
 
-  #nextRunAt(resumesAt: number, resendAfterMs: number): number {
-    let nextAt = Number.POSITIVE_INFINITY;
-    for (const { sentAt } of this.#requests) nextAt = Math.min(nextAt, sentAt + resendAfterMs);
-    if (!this.#hasCapacity()) return nextAt;
-    for (const { isSent, retryAt } of this.#entries.values())
-      if (!isSent) nextAt = Math.min(nextAt, Math.max(retryAt, resumesAt));
-    return nextAt;
+  #nextRunAt(backoffEndsAt: number, resendAfterMs: number): number {
+    let nextRunAt = Number.POSITIVE_INFINITY;
+    for (const { sentAt } of this.#inFlightRequests) nextRunAt = Math.min(nextRunAt, sentAt + resendAfterMs);
+    if (!this.#hasCapacity()) return nextRunAt;
+    for (const { isSent, retryAt } of this.#entryByTask.values())
+      if (!isSent) nextRunAt = Math.min(nextRunAt, Math.max(retryAt, backoffEndsAt));
+    return nextRunAt;
   }
 
   #nextBatch(now: number): TaskEntry[] {
-    const readyEntries = [...this.#entries.values()]
+    const readyEntries = [...this.#entryByTask.values()]
       .filter(({ isSent, retryAt }) => !isSent && retryAt <= now)
       .map((entry) => ({ entry, leftMs: entry.task.leftMs() }))
       // Previously failed tasks go last so they don't block the rest.
       .sort((a, b) => a.entry.failures - b.entry.failures || a.leftMs - b.leftMs)
       .map(({ entry }) => entry);
-    const maxNames = Math.min(this.#maxNames, MAX_BATCH_NAMES * SHRINK_FACTOR ** this.#failures);
+    const maxNames = Math.min(
+      this.#maxBatchNames,
+      MAX_BATCH_NAMES * BATCH_SHRINK_FACTOR ** this.#consecutiveFailures,
+    );
     const batch: TaskEntry[] = [];
     let nameCount = 0;
     for (const entry of readyEntries) {
@@ -179,35 +182,35 @@ export class RequestBatcher {
     return batch;
   }
 
-  async #send(request: BatchRequest): Promise<void> {
+  async #sendBatch(request: BatchRequest): Promise<void> {
     const tasks = request.entries.map(({ task }) => task);
-    const [first] = tasks as [Task];
-    const failures = Math.max(this.#failures, ...request.entries.map((entry) => entry.failures));
-    const isResent = this.#overdueRequests > 0;
-    this.#requests.add(request);
+    const [firstTask] = tasks as [Task];
+    const failures = Math.max(this.#consecutiveFailures, ...request.entries.map((entry) => entry.failures));
+    const isResent = this.#overdueRequestCount > 0;
+    this.#inFlightRequests.add(request);
     for (const entry of request.entries) entry.isSent = true;
     const errors = await new Promise<readonly unknown[]>((resolve) => {
-      const send = () => resolve(first.send(tasks as never[], failures, isResent));
-      if (tasks.length === 1) first.inContext(send);
+      const send = () => resolve(firstTask.send(tasks as never[], failures, isResent));
+      if (tasks.length === 1) firstTask.inContext(send);
       else send();
     });
 
-    const wasOverdue = !this.#requests.delete(request);
-    if (wasOverdue) this.#overdueRequests--;
+    const wasOverdue = !this.#inFlightRequests.delete(request);
+    if (wasOverdue) this.#overdueRequestCount--;
     for (const [i, entry] of request.entries.entries()) {
       if (errors[i] !== undefined) {
         if (!wasOverdue) this.#requeue(entry);
-      } else if (this.#entries.get(entry.task) === entry) this.#entries.delete(entry.task);
+      } else if (this.#entryByTask.get(entry.task) === entry) this.#entryByTask.delete(entry.task);
     }
     if (errors.includes(undefined)) this.#recordSuccess();
     else if (!wasOverdue) this.#recordFailure(request, errors);
-    this.#schedule();
+    this.#scheduleRun();
   }
 
   #markOverdue(request: BatchRequest): void {
-    this.#requests.delete(request);
-    this.#overdueRequests++;
-    this.#failures++;
+    this.#inFlightRequests.delete(request);
+    this.#overdueRequestCount++;
+    this.#consecutiveFailures++;
     for (const entry of request.entries) this.#requeue(entry);
   }
 
@@ -218,23 +221,23 @@ export class RequestBatcher {
   }
 
   #recordSuccess(): void {
-    this.#failures = 0;
+    this.#consecutiveFailures = 0;
     this.#concurrencyLimit = Math.min(this.#concurrencyLimit + 1, MAX_CONCURRENT_REQUESTS);
-    this.#maxNames = Math.min(this.#maxNames * 2, MAX_BATCH_NAMES);
+    this.#maxBatchNames = Math.min(this.#maxBatchNames * 2, MAX_BATCH_NAMES);
   }
 
   #recordFailure({ entries, sentAt }: BatchRequest, errors: readonly unknown[]): void {
     // Measure backoff from the send time, so a request that timed out isn't followed by another delay.
-    this.#pausedSince = sentAt;
+    this.#backoffStartedAt = sentAt;
     if (errors.every(isOutage)) {
-      this.#failures++;
+      this.#consecutiveFailures++;
       return;
     }
     // This isn't an outage, so other requests may succeed. The store may have rejected one task or the batch's size, so
     // send smaller batches to isolate the cause.
-    this.#failures = 1;
+    this.#consecutiveFailures = 1;
     const nameCount = entries.reduce((sum, { task }) => sum + task.names.length, 0);
-    this.#maxNames = Math.min(this.#maxNames, Math.ceil(nameCount * SHRINK_FACTOR));
+    this.#maxBatchNames = Math.min(this.#maxBatchNames, Math.ceil(nameCount * BATCH_SHRINK_FACTOR));
     const [onlyEntry] = entries;
     if (onlyEntry && entries.length === 1)
       onlyEntry.retryAt = sentAt + retryDelayMs(onlyEntry.failures, onlyEntry.task.resendAfterMs());

@@ -1,6 +1,6 @@
 import type { Clock } from "../clock.ts";
 import type { SlotOf } from "../commands/slots.ts";
-import type { RunInContext } from "../request-scope.ts";
+import type { RunInAsyncContext } from "../request-scope.ts";
 import { RequestBatcher, type Task } from "./request-batcher.ts";
 
 export interface Scheduler {
@@ -18,22 +18,22 @@ export interface Scheduler {
  */
 export function createScheduler(
   clock: Clock,
-  inSharedContext: RunInContext,
+  inSharedContext: RunInAsyncContext,
   slotOf: SlotOf = () => 0,
 ): Scheduler {
-  const batchers = new Map<string, RequestBatcher>();
+  const batcherBySlots = new Map<string, RequestBatcher>();
   const batcherByTask = new WeakMap<Task, RequestBatcher>();
 
   function getBatcher({ names }: Task): RequestBatcher {
-    const slots = [...new Set(names.map(slotOf))].join();
+    const slotsKey = [...new Set(names.map(slotOf))].join();
     const batcher =
-      batchers.get(slots) ??
+      batcherBySlots.get(slotsKey) ??
       new RequestBatcher(
         clock,
         inSharedContext,
-        () => batchers.get(slots) === batcher && batchers.delete(slots),
+        () => batcherBySlots.get(slotsKey) === batcher && batcherBySlots.delete(slotsKey),
       );
-    batchers.set(slots, batcher);
+    batcherBySlots.set(slotsKey, batcher);
     return batcher;
   }
 
@@ -45,7 +45,7 @@ export function createScheduler(
     },
     delete: (task) => batcherByTask.get(task)?.delete(task),
     answered() {
-      for (const batcher of batchers.values()) batcher.resume();
+      for (const batcher of batcherBySlots.values()) batcher.resume();
     },
   };
 }

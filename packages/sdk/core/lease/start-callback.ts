@@ -1,7 +1,7 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
-import { typicalDelayMs } from "./lease-info.ts";
+import { typicalGrantDelayMs } from "./lease-info.ts";
 
 // When multiple leases are granted at once, their callbacks start one after another. If one callback blocks the thread,
 // the other leases use up part of their TTL before their callbacks start.
@@ -39,7 +39,7 @@ export function startCallback<T>(lease: Lease, fn: () => T | Promise<T>): T | Pr
   }
 }
 
-export async function startStoredCallback<T>(lease: Lease, fn: () => Promise<T>): Promise<T> {
+export async function startResultStoringCallback<T>(lease: Lease, fn: () => Promise<T>): Promise<T> {
   if (!isHeldLease(lease)) return fn();
   lease.leaseState.storesResult = true;
   try {
@@ -55,8 +55,8 @@ export async function startStoredCallback<T>(lease: Lease, fn: () => Promise<T>)
  */
 function wasStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);
-  const excessMs = ttlMs - state.leftMs() - Math.min(typicalDelayMs(ttlMs), ttlMs / 2);
-  return excessMs > 0 && excessMs <= blockedMsSince(clock, state.deadline.from);
+  const excessTtlUsedMs = ttlMs - state.leftMs() - Math.min(typicalGrantDelayMs(ttlMs), ttlMs / 2);
+  return excessTtlUsedMs > 0 && excessTtlUsedMs <= blockedMsSince(clock, state.deadline.from);
 }
 
 function recordBlockedPeriod(clock: Clock, period: BlockedPeriod): void {
@@ -67,7 +67,8 @@ function recordBlockedPeriod(clock: Clock, period: BlockedPeriod): void {
   );
 }
 
-function blockedMsSince(clock: Clock, since: Instant): number {
-  const laterPeriods = blockedPeriodsByClock.get(clock)?.filter(({ began }) => began.now >= since.now) ?? [];
+function blockedMsSince(clock: Clock, periodStart: Instant): number {
+  const laterPeriods =
+    blockedPeriodsByClock.get(clock)?.filter(({ began }) => began.now >= periodStart.now) ?? [];
   return laterPeriods.reduce((sum, { ms }) => sum + ms, 0);
 }

@@ -1,5 +1,5 @@
 import { type Mock, vi } from "vitest";
-import { instant, reliableMs, systemClock } from "../clock.ts";
+import { instant, leaseValidityMs, systemClock } from "../clock.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { LockEvent } from "../events.ts";
@@ -16,13 +16,13 @@ export interface LeaseFixture {
   readonly release: Mock<LeaseCommands["release"]>;
   readonly events: LockEvent[];
   readonly work: Promise<unknown>[];
-  hold(ttlMs: number, info?: Partial<LeaseInfo> & { maxHoldMs?: number }): HeldLease;
+  hold(ttlMs: number, infoOverrides?: Partial<LeaseInfo> & { maxHoldMs?: number }): HeldLease;
 }
 
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
-export async function rejectAfterBudget(_: unknown, ...rest: unknown[]): Promise<never> {
-  const { budgetMs = 0 } = rest.at(-1) as RunOptions;
+export async function rejectAfterBudget(_: unknown, ...otherArgs: unknown[]): Promise<never> {
+  const { budgetMs = 0 } = otherArgs.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));
   throw new HoldfastError("unavailable", "no answer");
 }
@@ -35,7 +35,7 @@ export const pendingTimers = (): number => clock.pending;
 export function leaseFixture(): LeaseFixture {
   clock = countingClock();
   const events: LockEvent[] = [];
-  const work: Promise<unknown>[] = [];
+  const backgroundWork: Promise<unknown>[] = [];
   const extend = vi.fn<LeaseCommands["extend"]>(async (leases, { onSend }) => {
     onSend?.();
     return leases.map(({ ttlMs }) => ttlMs);
@@ -46,32 +46,32 @@ export function leaseFixture(): LeaseFixture {
     clock,
     (event) => void events.push(event),
     commands,
-    (promise) => void work.push(promise),
+    (promise) => void backgroundWork.push(promise),
   );
-  let count = 0;
+  let leaseCount = 0;
   return {
     manager,
     extend,
     release,
     events,
-    work,
-    hold(ttlMs, { maxHoldMs = 0, ...info } = {}) {
-      const id = ++count;
+    work: backgroundWork,
+    hold(ttlMs, { maxHoldMs = 0, ...infoOverrides } = {}) {
+      const leaseNumber = ++leaseCount;
       return startLease(
         manager,
         {
-          names: [`lease-${id}`],
+          names: [`lease-${leaseNumber}`],
           kind: "mutex",
           weight: 1,
           mode: "exclusive",
-          claim: { attempt: `attempt-${id}`, owner: `owner-${id}` },
-          fences: [id],
+          claim: { attempt: `attempt-${leaseNumber}`, owner: `owner-${leaseNumber}` },
+          fences: [leaseNumber],
           metadata: undefined,
           ttlMs,
           acquiredAt: 0,
-          ...info,
+          ...infoOverrides,
         },
-        { from: instant(systemClock), ms: reliableMs(ttlMs) },
+        { from: instant(systemClock), ms: leaseValidityMs(ttlMs) },
         { maxHoldMs },
       );
     },

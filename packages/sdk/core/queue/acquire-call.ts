@@ -19,30 +19,34 @@ export interface BusyReply extends Busy {
 export class AcquireCall {
   readonly options: ParsedOptions;
   readonly started: Instant;
-  readonly outage: OutageDetector;
+  readonly outageDetector: OutageDetector;
   requests = 0;
   readonly #context: WaitContext;
-  #busy: BusyReply | undefined;
-  /** When `#busy` was received, in milliseconds since the call started. */
-  #busyAtMs = 0;
+  #lastBusyReply: BusyReply | undefined;
+  /** When `#lastBusyReply` was received, in milliseconds since the call started. */
+  #busyReplyAtMs = 0;
 
   constructor(context: WaitContext, options: ParsedOptions) {
     this.#context = context;
     this.options = options;
     this.started = instant(context.clock);
-    this.outage = new OutageDetector(context);
+    this.outageDetector = new OutageDetector(context);
   }
 
   get busy(): BusyReply | undefined {
-    if (!this.#busy) return undefined;
-    const ageMs = this.waitedMs() - this.#busyAtMs;
-    const { heldForMs, freeInMs } = this.#busy;
-    return { ...this.#busy, heldForMs: heldForMs + ageMs, freeInMs: Math.max(freeInMs - ageMs, 0) };
+    if (!this.#lastBusyReply) return undefined;
+    const replyAgeMs = this.waitedMs() - this.#busyReplyAtMs;
+    const { heldForMs, freeInMs } = this.#lastBusyReply;
+    return {
+      ...this.#lastBusyReply,
+      heldForMs: heldForMs + replyAgeMs,
+      freeInMs: Math.max(freeInMs - replyAgeMs, 0),
+    };
   }
 
-  recordBusy(busy: BusyReply): void {
-    this.#busy = busy;
-    this.#busyAtMs = this.waitedMs();
+  recordBusy(busyReply: BusyReply): void {
+    this.#lastBusyReply = busyReply;
+    this.#busyReplyAtMs = this.waitedMs();
   }
 
   /**
@@ -69,7 +73,7 @@ export class AcquireCall {
   waitTimeouts(): RunOptions {
     const { ttlMs } = this.options;
     const leftMs = Math.min(this.leftMs(), ttlMs);
-    if (this.#busy) return { budgetMs: leftMs, patienceMs: Number.POSITIVE_INFINITY };
+    if (this.#lastBusyReply) return { budgetMs: leftMs, patienceMs: Number.POSITIVE_INFINITY };
     return { budgetMs: ttlMs, patienceMs: Math.max(leftMs, 0) };
   }
 
@@ -83,21 +87,21 @@ export class AcquireCall {
    * is the fallback if no lock was seen busy.
    */
   timeoutError(name: string): HoldfastError {
-    const busy = this.busy ?? { name, heldForMs: 0, freeInMs: 0, position: 0 };
+    const busyReply = this.busy ?? { name, heldForMs: 0, freeInMs: 0, position: 0 };
     const waitedMs = this.waitedMs();
     const isHeldBySelf = [...this.#context.manager.leases].some(({ terms }) =>
-      terms.names.includes(busy.name),
+      terms.names.includes(busyReply.name),
     );
     const advice = timeoutAdvice(isHeldBySelf, this.options.waitMs, waitedMs);
     return recaptureStack(
-      this.outage.error() ?? new LockTimeoutError(busy.name, { ...busy, waitedMs }, advice),
+      this.outageDetector.error() ?? new LockTimeoutError(busyReply.name, { ...busyReply, waitedMs }, advice),
       {},
     ) as HoldfastError;
   }
 
   reportWait(outcome: "granted" | "timeout" | "aborted" | "failed"): void {
-    if (!this.#busy) return;
-    const { name } = this.#busy;
+    if (!this.#lastBusyReply) return;
+    const { name } = this.#lastBusyReply;
     this.#context.emit?.({
       type: "waited",
       name,

@@ -1,10 +1,10 @@
 import { HoldfastError } from "../errors.ts";
 import type { WaitContext } from "./context.ts";
 
-type Context = Pick<WaitContext, "clock" | "health">;
+type OutageContext = Pick<WaitContext, "clock" | "health">;
 
 /** How much later than usual a response can be, so that a store that suddenly slows down doesn't count as down. */
-const GRACE_MS = 1500;
+const SLOW_REPLY_GRACE_MS = 1500;
 /** How long a call relies on another call's finding that the store is down. */
 const SHARED_OUTAGE_TTL_MS = 1000;
 
@@ -24,14 +24,14 @@ export class WaitOutageError extends HoldfastError {
 export class OutageDetector {
   /** The latest error since the last reply. */
   cause: unknown;
-  readonly #context: Context;
+  readonly #context: OutageContext;
   /** How long a response should take at most: two round trips. */
   #expectedReplyMs = 0;
   #repliedAt = 0;
   /** When each try since the last reply was sent. */
   #pendingSendTimes: number[] = [];
 
-  constructor(context: Context) {
+  constructor(context: OutageContext) {
     this.#context = context;
   }
 
@@ -54,7 +54,7 @@ export class OutageDetector {
     const { clock, health } = this.#context;
     const now = clock.now();
     // A recent reply outweighs other calls' failures, which may come from another shard.
-    const hasNoRecentReply = now - this.#repliedAt > GRACE_MS + this.#expectedReplyMs;
+    const hasNoRecentReply = now - this.#repliedAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyMs;
     const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_OUTAGE_TTL_MS;
     if (!this.#detectAndShareOutage(now) && !(hasNoRecentReply && isDownForOthers)) return undefined;
     const message = "the lock store was unavailable when the wait ended; retry later.";
@@ -64,10 +64,10 @@ export class OutageDetector {
   #detectAndShareOutage(now: number): boolean {
     const [firstSentAt = now, secondSentAt = now] = this.#pendingSendTimes;
     const lastSentAt = this.#pendingSendTimes.at(-1) ?? now;
-    const isDown =
-      lastSentAt - firstSentAt > GRACE_MS + this.#expectedReplyMs &&
+    const isStoreDown =
+      lastSentAt - firstSentAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyMs &&
       now - secondSentAt > this.#expectedReplyMs;
-    if (isDown) this.#context.health.downAt = now;
-    return isDown;
+    if (isStoreDown) this.#context.health.downAt = now;
+    return isStoreDown;
   }
 }

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Clock, systemClock } from "../clock.ts";
-import { catchUpDelayMs, notifiedSchedule, pollingSchedule, stateAfterFailedPoll } from "./poll-schedule.ts";
+import {
+  catchUpDelayMs,
+  scheduleWithNotifications,
+  scheduleWithoutNotifications,
+  stateAfterFailedPoll,
+} from "./poll-schedule.ts";
 
 const whole = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 5000 }), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
 /** Any state a server may report, including nonsense such as a waiter at position 0. */
@@ -19,7 +24,7 @@ const DEFAULTS = { claimMs: 2000, ttlMs: 30_000 };
 
 test("with notifications, a thousand waiters behind a renewed lease send about 20 polls per second in total", () => {
   for (const freeInMs of [25_000, 3_600_000]) {
-    const pace = notifiedSchedule(systemClock, DEFAULTS);
+    const pace = scheduleWithNotifications(systemClock, DEFAULTS);
     const pauses = Array.from({ length: 1000 }, (_, i) => pace.next({ position: i + 1, freeInMs }));
     expect(Math.max(...pauses)).toBeLessThanOrEqual(100_000);
     expect(pauses[0]).toBeLessThanOrEqual(5001);
@@ -31,7 +36,7 @@ test("with notifications, a thousand waiters behind a renewed lease send about 2
 test("with notifications, every waiter polls within one TTL plus half of claimMs after the lease expires", () => {
   fc.assert(
     fc.property(clocks, claims, claims, look, (clock, claimMs, ttlMs, state) => {
-      const pauseMs = notifiedSchedule(clock, { claimMs, ttlMs }).next(state);
+      const pauseMs = scheduleWithNotifications(clock, { claimMs, ttlMs }).next(state);
       expect(pauseMs).toBeLessThanOrEqual(state.freeInMs + ttlMs + claimMs / 2 + 2);
     }),
   );
@@ -39,13 +44,13 @@ test("with notifications, every waiter polls within one TTL plus half of claimMs
 
 test("after a failed poll, a waiter polls again within 30 s, before the server deletes the queue", () => {
   const state = stateAfterFailedPoll({ position: 500, freeInMs: 3_600_000 });
-  expect(notifiedSchedule(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
+  expect(scheduleWithNotifications(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 
 test("without notifications, waiters poll within half of claimMs plus jitter, and the first waiter by lease expiry", () => {
   fc.assert(
     fc.property(clocks, claims, fc.boolean(), fc.array(look), (clock, claimMs, eager, looks) => {
-      const pace = pollingSchedule(clock, claimMs, eager);
+      const pace = scheduleWithoutNotifications(clock, claimMs, eager);
       for (const seen of looks) {
         const pauseMs = pace.next(seen);
         expect(pauseMs).toBeGreaterThanOrEqual(1);
@@ -67,14 +72,14 @@ test("without notifications, a waiter's polling backs off and resets when its qu
       fc.nat({ max: 20 }),
       (clock, claimMs, eager, position, times) => {
         const freeInMs = Number.POSITIVE_INFINITY;
-        const pace = pollingSchedule(clock, claimMs, eager);
+        const pace = scheduleWithoutNotifications(clock, claimMs, eager);
         const pauses = Array.from({ length: times + 2 }, () =>
           pace.next({ position: position + 1, freeInMs }),
         );
         const [first = 0, second = 0] = pauses;
         expect(pauses).toEqual([...pauses].sort((a, b) => a - b));
         expect(second > first || second >= (claimMs / 2) * 0.75).toBe(true);
-        const fresh = pollingSchedule(clock, claimMs, eager).next({ position, freeInMs });
+        const fresh = scheduleWithoutNotifications(clock, claimMs, eager).next({ position, freeInMs });
         expect(pace.next({ position, freeInMs })).toBe(fresh);
       },
     ),

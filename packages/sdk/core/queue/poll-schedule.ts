@@ -7,30 +7,30 @@ import { type Clock, randomFraction } from "../clock.ts";
  */
 const HEARTBEAT_PER_POSITION_MS = 5000;
 const MAX_FRONT_HEARTBEAT_MS = 30_000;
-const FRONT_POSITIONS = MAX_FRONT_HEARTBEAT_MS / HEARTBEAT_PER_POSITION_MS;
+const FRONT_POSITION_COUNT = MAX_FRONT_HEARTBEAT_MS / HEARTBEAT_PER_POSITION_MS;
 const BACK_HEARTBEAT_STEP_MS = 1000;
 const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
-const STAGGER_FRACTION = 1 / 20;
+const POLL_STAGGER_FRACTION = 1 / 20;
 /**
  * The gap between successive waiters' polls grows with queue position. A waiter at about this position is delayed twice
  * as long as it would be if the gap were fixed.
  */
 const STAGGER_DOUBLING_POSITION = 20;
 /**
- * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL_BACKOFF` and `EAGER_BACKOFF`
- * below, the delay is multiplied by `growth` each time a poll shows no progress.
+ * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL_BACKOFF` and `FIRST_WAITER_BACKOFF`
+ * below, the delay is multiplied by `growthFactor` each time a poll shows no progress.
  */
-const PER_POSITION_MS = 40;
-const NORMAL_BACKOFF = { firstMs: PER_POSITION_MS, growth: 1.5 };
+const POLL_DELAY_PER_POSITION_MS = 40;
+const NORMAL_BACKOFF = { firstMs: POLL_DELAY_PER_POSITION_MS, growthFactor: 1.5 };
 /** A lock's first waiter polls faster because only it can acquire the lock. */
-const EAGER_BACKOFF = { firstMs: 30, growth: 1.2 };
+const FIRST_WAITER_BACKOFF = { firstMs: 30, growthFactor: 1.2 };
 
 /**
  * If the lock is free and a waiter moved up this many positions between polls, the server is skipping dead waiters, one
  * batch per request.
  */
-const SKIPPED_PER_BATCH = 100;
+const WAITERS_SKIPPED_PER_BATCH = 100;
 
 export interface QueueState {
   /** 1-based. A faulty server may return 0, which must not cause a busy loop. */
@@ -48,7 +48,7 @@ export interface PollSchedule {
  * they reach the front, but they also poll at staggered times in case the holder and the waiters ahead all died. Those
  * polls come at most one TTL plus half a claim window after the lease ends.
  */
-export function notifiedSchedule(
+export function scheduleWithNotifications(
   clock: Clock,
   { claimMs, ttlMs }: { claimMs: number; ttlMs: number },
 ): PollSchedule {
@@ -56,8 +56,9 @@ export function notifiedSchedule(
     next: ({ position, freeInMs }) => {
       const waitersAhead = Math.max(position - 1, 0);
       const staggerMs =
-        waitersAhead * claimMs * STAGGER_FRACTION * (1 + waitersAhead / STAGGER_DOUBLING_POSITION);
-      const jitteredStaggerMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
+        waitersAhead * claimMs * POLL_STAGGER_FRACTION * (1 + waitersAhead / STAGGER_DOUBLING_POSITION);
+      const jitteredStaggerMs =
+        Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER_FACTOR) * jitterFactor(clock);
       return Math.min(
         freeInMs + 1 + jitteredStaggerMs,
         heartbeatMs(position) * (0.75 + randomFraction(clock) / 4),
@@ -66,16 +67,16 @@ export function notifiedSchedule(
   };
 }
 
-const MAX_JITTER = 1.25;
+const MAX_JITTER_FACTOR = 1.25;
 
-function jitter(clock: Clock): number {
-  return 1 + randomFraction(clock) * (MAX_JITTER - 1);
+function jitterFactor(clock: Clock): number {
+  return 1 + randomFraction(clock) * (MAX_JITTER_FACTOR - 1);
 }
 
 function heartbeatMs(position: number): number {
-  if (position <= FRONT_POSITIONS) return HEARTBEAT_PER_POSITION_MS * Math.max(position, 1);
+  if (position <= FRONT_POSITION_COUNT) return HEARTBEAT_PER_POSITION_MS * Math.max(position, 1);
   return Math.min(
-    MAX_FRONT_HEARTBEAT_MS + BACK_HEARTBEAT_STEP_MS * (position - FRONT_POSITIONS),
+    MAX_FRONT_HEARTBEAT_MS + BACK_HEARTBEAT_STEP_MS * (position - FRONT_POSITION_COUNT),
     MAX_HEARTBEAT_MS,
   );
 }
@@ -89,7 +90,7 @@ const MIN_FAILED_POLL_DELAY_MS = 200;
  */
 export function stateAfterFailedPoll(state: QueueState): QueueState {
   const freeInMs = Math.max(state.freeInMs, MIN_FAILED_POLL_DELAY_MS);
-  return { ...state, position: Math.min(state.position, FRONT_POSITIONS), freeInMs };
+  return { ...state, position: Math.min(state.position, FRONT_POSITION_COUNT), freeInMs };
 }
 
 /** Estimates of the time to advance one queue position: a typical upper bound, then a lower bound. */
@@ -115,20 +116,27 @@ export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs
 /**
  * Polling schedule without notifications: frequent near the front, rare at the back, and backing off while
  * the position is unchanged. Delays are capped at half a claim window (before jitter) so grants are found in
- * time. The first waiter also polls when the current lease ends, and faster if `eager` is set (for locks).
+ * time. The first waiter also polls when the current lease ends, and faster if `boostsFirstWaiter` is set (for locks).
  */
-export function pollingSchedule(clock: Clock, claimMs: number, eager: boolean): PollSchedule {
+export function scheduleWithoutNotifications(
+  clock: Clock,
+  claimMs: number,
+  boostsFirstWaiter: boolean,
+): PollSchedule {
   let lastPosition = Number.POSITIVE_INFINITY;
   let backoffFactor = 1;
   return {
     next({ position, freeInMs }) {
       const isSkippingDeadWaiters =
-        freeInMs === 0 && Number.isFinite(lastPosition) && lastPosition - position >= SKIPPED_PER_BATCH;
-      const { firstMs, growth } = eager && position <= 1 ? EAGER_BACKOFF : NORMAL_BACKOFF;
-      backoffFactor = position < lastPosition ? 1 : backoffFactor * growth;
+        freeInMs === 0 &&
+        Number.isFinite(lastPosition) &&
+        lastPosition - position >= WAITERS_SKIPPED_PER_BATCH;
+      const { firstMs, growthFactor } =
+        boostsFirstWaiter && position <= 1 ? FIRST_WAITER_BACKOFF : NORMAL_BACKOFF;
+      backoffFactor = position < lastPosition ? 1 : backoffFactor * growthFactor;
       lastPosition = position;
       if (isSkippingDeadWaiters) return 1;
-      const baseDelayMs = position <= 1 ? firstMs : position * PER_POSITION_MS;
+      const baseDelayMs = position <= 1 ? firstMs : position * POLL_DELAY_PER_POSITION_MS;
       const delayMs = Math.min(baseDelayMs * backoffFactor, claimMs / 2) * (0.75 + randomFraction(clock) / 2);
       return position <= 1 ? Math.min(delayMs, freeInMs + 1) : delayMs;
     },

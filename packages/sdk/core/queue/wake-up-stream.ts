@@ -1,7 +1,7 @@
 import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { RunInContext } from "../request-scope.ts";
+import type { RunInAsyncContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
-import { createInbox, type Inbox } from "./inbox.ts";
+import { createInbox, type WakeUpInbox } from "./inbox.ts";
 import { decodeWakeUp, POLL_WAKE_UP } from "./wake-up-message.ts";
 
 /**
@@ -11,7 +11,7 @@ import { decodeWakeUp, POLL_WAKE_UP } from "./wake-up-message.ts";
 const MIN_IDLE_MS = 50;
 const MAX_IDLE_MS = 500;
 /** Interval of the freeze-detection tick while the stream has waiters. */
-const TICK_MS = 1000;
+const FREEZE_CHECK_INTERVAL_MS = 1000;
 /**
  * If this much time passes between ticks, the process was frozen. The stream is then closed, because platforms silently
  * drop a frozen process's connections.
@@ -24,9 +24,9 @@ const MIN_STABLE_UPTIME_MS = 5000;
 const MIN_RECONNECT_DELAY_MS = 250;
 
 export interface WakeUpOptions {
-  readonly isHolding?: () => boolean;
+  readonly isHoldingLock?: () => boolean;
   /** Async context to run the stream in, so the stream isn't tied to the first waiter's context. */
-  readonly shared?: RunInContext;
+  readonly shared?: RunInAsyncContext;
 }
 
 /** One event stream shared by all waiters on a channel. */
@@ -35,12 +35,12 @@ export class WakeUpStream {
   readonly #subscribe: Subscribe | undefined;
   readonly #channel: string;
   readonly #options: WakeUpOptions;
-  readonly #inboxes = new Map<string, Inbox>();
+  readonly #inboxByNonce = new Map<string, WakeUpInbox>();
   /** Aborts the stream, whether open or still connecting. */
   #streamController: AbortController | undefined;
   #connectPromise: Promise<void> | undefined;
   #isOpen = false;
-  #retryAt = Number.NEGATIVE_INFINITY;
+  #resubscribeAt = Number.NEGATIVE_INFINITY;
   #reconnectDelayMs = 0;
   #timer: unknown;
   #lastTickAt: Instant | undefined;
@@ -58,7 +58,7 @@ export class WakeUpStream {
   }
 
   get supported(): boolean {
-    return this.#subscribe !== undefined && this.#clock.now() >= this.#retryAt;
+    return this.#subscribe !== undefined && this.#clock.now() >= this.#resubscribeAt;
   }
 
   /** Opens the subscription if needed. Never rejects; check `open` afterward. */
@@ -68,32 +68,34 @@ export class WakeUpStream {
     await this.#connectPromise;
   }
 
-  listen(nonce: string): Inbox {
+  listen(nonce: string): WakeUpInbox {
     this.#closeIfFrozen();
     const inbox = createInbox(this.#clock, () => {
-      this.#inboxes.delete(nonce);
+      this.#inboxByNonce.delete(nonce);
       this.#tick();
     });
-    this.#inboxes.set(nonce, inbox);
+    this.#inboxByNonce.set(nonce, inbox);
     this.#tick();
     return inbox;
   }
 
   #startConnecting(): Promise<void> {
-    const { shared = (fn) => void fn() } = this.#options;
+    const { shared: inSharedContext = (fn) => void fn() } = this.#options;
     const controller = new AbortController();
     this.#streamController = controller;
     this.#tick();
-    return new Promise<void>((resolve) => shared(() => resolve(this.#connect(controller)))).finally(() => {
-      if (this.#streamController === controller) this.#connectPromise = undefined;
-    });
+    return new Promise<void>((resolve) => inSharedContext(() => resolve(this.#connect(controller)))).finally(
+      () => {
+        if (this.#streamController === controller) this.#connectPromise = undefined;
+      },
+    );
   }
 
   async #connect({ signal }: AbortController): Promise<void> {
     try {
       const subscription = await this.#subscribe?.(
         this.#channel,
-        (message) => this.#receive(message),
+        (message) => this.#handleMessage(message),
         signal,
       );
       if (!subscription || signal.aborted) return;
@@ -104,15 +106,15 @@ export class WakeUpStream {
       });
     } catch {
       // Closing the stream ourselves mid-connect isn't a store failure.
-      if (!signal.aborted) this.#retryAt = this.#clock.now() + RESUBSCRIBE_DELAY_MS;
+      if (!signal.aborted) this.#resubscribeAt = this.#clock.now() + RESUBSCRIBE_DELAY_MS;
     }
   }
 
-  #receive(message: string): void {
+  #handleMessage(message: string): void {
     // "ask" tells every waiter on the channel to poll. For example, `once.lua` publishes it when an attempt ends.
-    if (message === "ask") this.#wakeAll();
+    if (message === "ask") this.#wakeAllWaiters();
     const { nonce, wakeUp } = decodeWakeUp(message);
-    if (wakeUp) this.#inboxes.get(nonce)?.put(wakeUp);
+    if (wakeUp) this.#inboxByNonce.get(nonce)?.put(wakeUp);
   }
 
   #onDisconnect(uptimeMs: number): void {
@@ -120,9 +122,9 @@ export class WakeUpStream {
       uptimeMs > MIN_STABLE_UPTIME_MS
         ? 0
         : Math.min(Math.max(this.#reconnectDelayMs * 2, MIN_RECONNECT_DELAY_MS), RESUBSCRIBE_DELAY_MS);
-    this.#retryAt = this.#clock.now() + this.#reconnectDelayMs;
+    this.#resubscribeAt = this.#clock.now() + this.#reconnectDelayMs;
     this.#close();
-    this.#wakeAll();
+    this.#wakeAllWaiters();
   }
 
   #tick(idleMs = 0): void {
@@ -131,8 +133,9 @@ export class WakeUpStream {
     clock.clearTimeout(this.#timer);
     if (!this.#streamController) return;
     this.#lastTickAt = instant(clock);
-    const maxIdleMs = this.#options.isHolding?.() ? MAX_IDLE_MS : MIN_IDLE_MS;
-    if (this.#inboxes.size > 0) this.#timer = backgroundTimer(clock, () => this.#tick(), TICK_MS);
+    const maxIdleMs = this.#options.isHoldingLock?.() ? MAX_IDLE_MS : MIN_IDLE_MS;
+    if (this.#inboxByNonce.size > 0)
+      this.#timer = backgroundTimer(clock, () => this.#tick(), FREEZE_CHECK_INTERVAL_MS);
     else if (idleMs < maxIdleMs)
       this.#timer = backgroundTimer(clock, () => this.#tick(idleMs + MIN_IDLE_MS), MIN_IDLE_MS);
     else this.#close();
@@ -141,7 +144,7 @@ export class WakeUpStream {
   #closeIfFrozen(): void {
     if (!this.#lastTickAt || elapsedMs(this.#clock, this.#lastTickAt) < FREEZE_THRESHOLD_MS) return;
     this.#close();
-    this.#wakeAll();
+    this.#wakeAllWaiters();
   }
 
   #close(): void {
@@ -154,7 +157,7 @@ export class WakeUpStream {
     controller?.abort();
   }
 
-  #wakeAll(): void {
-    for (const inbox of this.#inboxes.values()) inbox.put(POLL_WAKE_UP);
+  #wakeAllWaiters(): void {
+    for (const inbox of this.#inboxByNonce.values()) inbox.put(POLL_WAKE_UP);
   }
 }

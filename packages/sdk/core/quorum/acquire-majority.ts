@@ -5,7 +5,7 @@ import { failedVoteOutcome, type Outcome } from "./failed-vote.ts";
 import { findRepeatedValue, nthLargest } from "./majority.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";
-import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
+import { type VoteCandidate, type VoteResult, withdrawVote } from "./vote.ts";
 
 /**
  * Tries once to acquire locks on a majority of nodes. Voting works as in Redlock (redis.io, "Distributed Locks with
@@ -13,16 +13,16 @@ import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
  *
  * @param firstNode - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
  * request and split votes are rarer.
- * @param waitFactor - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
+ * @param slowNodeWaitFactor - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
  */
 export async function acquireMajority(
   client: QuorumClient,
-  candidate: Candidate,
+  candidate: VoteCandidate,
   firstNode: QuorumNode | undefined,
-  waitFactor: number,
+  slowNodeWaitFactor: number,
   options: RunOptions,
 ): Promise<Outcome> {
-  const ballot = new Ballot(client, candidate, waitFactor, options);
+  const ballot = new Ballot(client, candidate, slowNodeWaitFactor, options);
   const firstVote = firstNode && (await ballot.request(firstNode));
   if (firstVote?.vote === "no") {
     const { blocked, freeInMs, heldForMs, serverNow } = firstVote;
@@ -39,13 +39,13 @@ export async function acquireMajority(
   if (outcome.status === "granted" && outcome.owner === candidate.claim.owner) return outcome;
   // Either this try failed, or an earlier try of the same attempt holds the lease. In both cases this try's votes
   // aren't needed, so withdraw them.
-  const unsettled = await withdrawVotes(client, candidate, ballot, options.signal);
-  return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
+  const mayHaveVotesLeft = await withdrawVotes(client, candidate, ballot, options.signal);
+  return outcome.status === "held" ? { ...outcome, unsettled: mayHaveVotesLeft } : outcome;
 }
 
 async function tryWinMajority(
   client: QuorumClient,
-  candidate: Candidate,
+  candidate: VoteCandidate,
   ballot: Ballot,
 ): Promise<Outcome | undefined> {
   try {
@@ -55,8 +55,8 @@ async function tryWinMajority(
     const confirmedVoters = await ballot.recordFences(fences);
     if (!confirmedVoters) return undefined;
     // Each node has its own clock, so only durations can be compared.
-    const remainingTimes = confirmedVoters.map(({ remainingMs }) => remainingMs);
-    const remainingMs = deductDrift(client, nthLargest(remainingTimes, client.majority));
+    const remainingDurations = confirmedVoters.map(({ remainingMs }) => remainingMs);
+    const remainingMs = deductDrift(client, nthLargest(remainingDurations, client.majority));
     const [{ owner, serverNow }] = confirmedVoters as [Voter];
     return { status: "granted", remainingMs, owner, serverNow, fences };
   } finally {
@@ -71,7 +71,7 @@ async function tryWinMajority(
  */
 function chooseFences(
   { majority }: QuorumClient,
-  { names, claim }: Candidate,
+  { names, claim }: VoteCandidate,
   voters: readonly Voter[],
 ): number[] {
   const maxFence = Math.max(...voters.flatMap(({ fences }) => fences));
@@ -89,23 +89,25 @@ function chooseFences(
  */
 async function withdrawVotes(
   client: QuorumClient,
-  { names, claim }: Candidate,
+  { names, claim }: VoteCandidate,
   ballot: Ballot,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
   const round = createRound(client, {}, 1);
   round.markDecided();
-  const withdrawWhere = (matches: (vote: VoteResult | undefined) => boolean) =>
+  const withdrawVotesWhere = (matchesVote: (vote: VoteResult | undefined) => boolean) =>
     client.nodes
-      .filter((node) => matches(ballot.votes.get(node)))
+      .filter((node) => matchesVote(ballot.votes.get(node)))
       .map((node) => round.send(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
-  const knownVoteWithdrawals = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
+  const knownVoteWithdrawals = withdrawVotesWhere(
+    (vote) => vote?.vote === "yes" && vote.owner === claim.owner,
+  );
   // A node that returned an error may still have voted: the error may just mean its replicas didn't acknowledge.
-  const possibleVoteWithdrawals = withdrawWhere((vote) => !vote || "error" in vote);
+  const possibleVoteWithdrawals = withdrawVotesWhere((vote) => !vote || "error" in vote);
   client.background(Promise.all([...knownVoteWithdrawals, ...possibleVoteWithdrawals]));
   const replies = await raceTimeout(
     client.clock,
-    ballot.slowReplyMs(),
+    ballot.slowNodeTimeoutMs(),
     Promise.all(knownVoteWithdrawals),
     signal,
   );

@@ -4,8 +4,8 @@ import type { RunOptions } from "../store/store.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRound, type Round } from "./round.ts";
-import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } from "./vote.ts";
+import { createRound, type RequestRound } from "./round.ts";
+import { raiseFences, requestVote, type Vote, type VoteCandidate, type VoteResult } from "./vote.ts";
 
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
@@ -16,42 +16,47 @@ export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode
 const MIN_SLOW_NODE_WAIT_MS = 30;
 const SLOW_NODE_WAIT_FACTOR = 3;
 /** A try that can't win waits this fraction of its elapsed time for outstanding responses. */
-const LOST_VOTE_WAIT_FRACTION = 0.25;
+const LOSING_TRY_WAIT_FRACTION = 0.25;
 
 /** Tracks one try's requests to all nodes and their responses. No step waits for a node it doesn't need. */
 export class Ballot {
   readonly votes: Map<QuorumNode, VoteResult> = new Map();
   /** Whether a voter has recorded the lease's fencing tokens. */
   readonly #fencesRecorded = new Map<QuorumNode, boolean>();
-  readonly #requests = new Map<QuorumNode, Promise<VoteResult>>();
+  readonly #voteRequests = new Map<QuorumNode, Promise<VoteResult>>();
   readonly #client: QuorumClient;
-  readonly #candidate: Candidate;
-  readonly #waitFactor: number;
-  readonly #round: Round;
-  readonly #pending: PendingRequests;
+  readonly #candidate: VoteCandidate;
+  readonly #slowNodeWaitFactor: number;
+  readonly #round: RequestRound;
+  readonly #pendingRequests: PendingRequests;
   readonly #startedAt: Instant;
   /** When to give up on missing votes, in milliseconds since the start. */
   #voteDeadlineMs = Number.POSITIVE_INFINITY;
   #hasVoteTimedOut = false;
 
-  /** @param waitFactor - Multiplier for the time spent waiting for slow nodes. */
-  constructor(client: QuorumClient, candidate: Candidate, waitFactor: number, options: RunOptions) {
+  /** @param slowNodeWaitFactor - Multiplier for the time spent waiting for slow nodes. */
+  constructor(
+    client: QuorumClient,
+    candidate: VoteCandidate,
+    slowNodeWaitFactor: number,
+    options: RunOptions,
+  ) {
     this.#client = client;
     this.#candidate = candidate;
-    this.#waitFactor = waitFactor;
+    this.#slowNodeWaitFactor = slowNodeWaitFactor;
     this.#round = createRound(client, options);
-    this.#pending = new PendingRequests(client, options.signal);
+    this.#pendingRequests = new PendingRequests(client, options.signal);
     this.#startedAt = instant(client.clock);
   }
 
   request(node: QuorumNode): Promise<VoteResult> {
-    const existingRequest = this.#requests.get(node);
+    const existingRequest = this.#voteRequests.get(node);
     if (existingRequest) return existingRequest;
     const request = requestVote(this.#client, this.#round.send, node, this.#candidate).then((vote) => {
       this.votes.set(node, vote);
       return vote;
     });
-    this.#requests.set(node, request);
+    this.#voteRequests.set(node, request);
     return request;
   }
 
@@ -59,13 +64,14 @@ export class Ballot {
   async collectVotes(): Promise<Voter[] | undefined> {
     const { majority, nodes } = this.#client;
     this.#round.signal?.throwIfAborted();
-    for (const node of nodes) this.#pending.add(this.request(node));
+    for (const node of nodes) this.#pendingRequests.add(this.request(node));
     do {
       const voters = this.#getVoters();
       // If the voters belong to an earlier try, that try's lease already has fencing tokens. Wait for every node's
       // response to find out what they are.
-      const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
-      if (voters.length >= majority && isComplete) return voters;
+      const hasNeededReplies =
+        voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
+      if (voters.length >= majority && hasNeededReplies) return voters;
     } while (await this.#waitForReply());
     return undefined;
   }
@@ -75,7 +81,7 @@ export class Ballot {
    * them once they form a majority, or `undefined` if they can't.
    */
   async recordFences(fences: readonly number[]): Promise<Voter[] | undefined> {
-    for (const node of this.#client.nodes) this.#pending.add(this.#writeBack(node, fences));
+    for (const node of this.#client.nodes) this.#pendingRequests.add(this.#writeBackFences(node, fences));
     do {
       const confirmedVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node));
       if (confirmedVoters.length >= this.#client.majority) return confirmedVoters;
@@ -89,17 +95,17 @@ export class Ballot {
   }
 
   /** How long to allow a slow but healthy node to respond to a follow-up request. */
-  slowReplyMs(): number {
+  slowNodeTimeoutMs(): number {
     return SLOW_NODE_WAIT_FACTOR * Math.max(this.#elapsedMs(), MIN_SLOW_NODE_WAIT_MS);
   }
 
-  async #writeBack(node: QuorumNode, fences: readonly number[]): Promise<void> {
+  async #writeBackFences(node: QuorumNode, fences: readonly number[]): Promise<void> {
     const vote = await this.request(node);
     if (vote.vote !== "yes") return;
-    const differences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
-    if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
+    const fenceDifferences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
+    if (!this.#client.writeBack || fenceDifferences.every((difference) => difference === 0)) {
       this.#fencesRecorded.set(node, true);
-    } else if (differences.some((difference) => difference > 0)) {
+    } else if (fenceDifferences.some((difference) => difference > 0)) {
       // This vote arrived after the tokens were chosen and has a greater one. Other leases may have been granted in the
       // meantime, so don't count this node.
       this.#fencesRecorded.set(node, false);
@@ -128,38 +134,38 @@ export class Ballot {
    * there's no point in waiting.
    */
   async #waitForReply(): Promise<boolean> {
-    if (this.#pending.count === 0) return false;
-    if (this.#hasVoteTimedOut) return this.#canWin() && this.#pending.next();
+    if (this.#pendingRequests.count === 0) return false;
+    if (this.#hasVoteTimedOut) return this.#canWin() && this.#pendingRequests.next();
     const voteWaitMs = this.#voteWaitMs();
     if (voteWaitMs === 0) return false;
     this.#voteDeadlineMs = Math.min(this.#voteDeadlineMs, this.#elapsedMs() + voteWaitMs);
-    this.#hasVoteTimedOut = !(await this.#pending.next(this.#voteDeadlineMs - this.#elapsedMs()));
+    this.#hasVoteTimedOut = !(await this.#pendingRequests.next(this.#voteDeadlineMs - this.#elapsedMs()));
     return true;
   }
 
   #canWin(): boolean {
     const { majority, nodes } = this.#client;
     const usableVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node) !== false);
-    const missingVotes = this.#hasVoteTimedOut ? 0 : nodes.length - this.votes.size;
-    return usableVoters.length + missingVotes >= majority;
+    const missingVoteCount = this.#hasVoteTimedOut ? 0 : nodes.length - this.votes.size;
+    return usableVoters.length + missingVoteCount >= majority;
   }
 
   #voteWaitMs(): number {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);
-    const isRejected = votes.includes("no");
+    const hasRejection = votes.includes("no");
     if (!this.#canWin()) {
       // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
       // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
       // immediately.
-      return isRejected || votes.includes("ended") ? this.#elapsedMs() * LOST_VOTE_WAIT_FRACTION : 0;
+      return hasRejection || votes.includes("ended") ? this.#elapsedMs() * LOSING_TRY_WAIT_FRACTION : 0;
     }
-    if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
+    if (!hasRejection || votes.length < majority) return Number.POSITIVE_INFINITY;
     // A node voted no, so another client probably holds the lock. Limit the wait, because the votes that this try has
     // collected block other clients.
     const pendingLatencies = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
     return (
-      this.#waitFactor *
+      this.#slowNodeWaitFactor *
       Math.max(
         SLOW_NODE_WAIT_FACTOR * this.#elapsedMs(),
         MIN_SLOW_NODE_WAIT_MS,

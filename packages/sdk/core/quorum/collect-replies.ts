@@ -32,36 +32,37 @@ export async function collectReplies(
   const round = createRound(quorum, options, request.retries);
   const replies: number[][] = [];
   const errors: NodeError[] = [];
-  const send = async (node: QuorumNode) => {
+  const sendToNode = async (node: QuorumNode) => {
     const reply = await round.send(
       node,
       (nodeOptions) => request.send(node, nodeOptions),
-      (numbers) => (numbers.every((number) => number > 0) ? "yes" : "no"),
+      (lockValues) => (lockValues.every((lockValue) => lockValue > 0) ? "yes" : "no"),
     );
     if ("error" in reply) errors.push(reply.error);
     else replies.push(reply.value);
   };
-  const pending = new PendingRequests(quorum, options.signal);
-  for (const node of quorum.nodes) pending.add(send(node));
+  const pendingRequests = new PendingRequests(quorum, options.signal);
+  for (const node of quorum.nodes) pendingRequests.add(sendToNode(node));
 
   try {
     for (;;) {
-      const results = Array.from({ length: request.count }, (_, i) =>
-        majorityResult(
+      const majorityValues = Array.from({ length: request.count }, (_, i) =>
+        majorityValue(
           quorum,
-          replies.map((numbers) => numbers[i] ?? 0),
+          replies.map((lockValues) => lockValues[i] ?? 0),
         ),
       );
-      if (pending.count === 0 || !results.includes(undefined)) return { results, errors };
-      await pending.next();
+      if (pendingRequests.count === 0 || !majorityValues.includes(undefined))
+        return { results: majorityValues, errors };
+      await pendingRequests.next();
     }
   } finally {
     round.markDecided();
   }
 }
 
-function majorityResult({ majority, nodes }: Quorum, numbers: readonly number[]): number | undefined {
-  const yesVotes = numbers.filter((number) => number > 0);
+function majorityValue({ majority, nodes }: Quorum, lockValues: readonly number[]): number | undefined {
+  const yesVotes = lockValues.filter((lockValue) => lockValue > 0);
   if (yesVotes.length >= majority) return nthLargest(yesVotes, majority);
-  return numbers.length - yesVotes.length > nodes.length - majority ? 0 : undefined;
+  return lockValues.length - yesVotes.length > nodes.length - majority ? 0 : undefined;
 }

@@ -13,9 +13,9 @@ import { toAttemptClaim, tryToAcquire } from "./try-acquire.ts";
 /** `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
   const client = createQuorumClient(quorum, namespace, emit);
-  const run = createCommandRunner(store, namespace, emit);
+  const runCommand = createCommandRunner(store, namespace, emit);
   const inspectAll: StoreCommands["inspectAll"] = (names, limit, options) =>
-    run("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
+    runCommand("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
   return {
     // Every node stores every lock, so one request can cover multiple locks.
     slotOf: () => 0,
@@ -27,40 +27,42 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
         );
       if (maxWaiters > 0) throw invalid("a quorum has no queue, so it doesn't support maxWaiters.");
       checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);
-      return run("acquire", "acquire", [name], options, async (options) => {
+      return runCommand("acquire", "acquire", [name], options, async (options) => {
         const reply = await tryToAcquire(client, [name], claim, terms, options);
         if (reply.status === "ended") return reply;
         if (reply.status === "held") return { ...reply, place: 0 };
-        const { fences, ...lease } = reply;
-        return { ...lease, fence: fences[0] ?? 0 };
+        const { fences, ...grant } = reply;
+        return { ...grant, fence: fences[0] ?? 0 };
       });
     },
     async acquireAll(names, claim, terms, options) {
       checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);
       const execute = (options: RunOptions) => tryToAcquire(client, names, claim, terms, options);
-      return run("acquire-all", "acquire", names, options, execute);
+      return runCommand("acquire-all", "acquire", names, options, execute);
     },
     async extend(leases, options) {
       for (const { ttlMs } of leases) checkTtl(quorum, ttlMs);
-      return run("extend", "extend", toNames(leases), options, (options) => extend(client, leases, options));
+      return runCommand("extend", "extend", toNames(leases), options, (options) =>
+        extend(client, leases, options),
+      );
     },
     release: (leases, claim, options) =>
-      run("release", "release", toNames(leases), options, (options) =>
+      runCommand("release", "release", toNames(leases), options, (options) =>
         endAttempt(client, toNames(leases), toAttemptClaim(claim), options),
       ),
     async takeBack(targets, claim, _, options) {
-      await run("cancel", "release", toNames(targets), options, (options) =>
+      await runCommand("cancel", "release", toNames(targets), options, (options) =>
         endAttempt(client, toNames(targets), claim, options),
       );
     },
     forceRelease: (name, attempt, options, holder) =>
-      run("force-release", "release", [name], options, (options) =>
+      runCommand("force-release", "release", [name], options, (options) =>
         forceRelease(client, name, attempt, holder, options),
       ),
     async inspect(name, limit, options) {
-      const [state] = await inspectAll([name], limit, options);
-      if (!state) throw (await findUnreadableError(client, name, options)) ?? kindMismatchError(name, []);
-      return state;
+      const [lockState] = await inspectAll([name], limit, options);
+      if (!lockState) throw (await findUnreadableError(client, name, options)) ?? kindMismatchError(name, []);
+      return lockState;
     },
     inspectAll,
     list: (query, options) => listNames(store, namespace, query, options),
@@ -80,11 +82,11 @@ export interface QuorumScript extends Script {
 }
 
 /**
- * Executes commands through a store's `run` so they're reported as events. The quorum's own `run` only calls `execute`,
+ * Executes commands through a store's `callStoreScript` so they're reported as events. The quorum's own `callStoreScript` only calls `execute`,
  * but a wrapper (`{ ...store, run }`) may do more.
  */
 export function createCommandRunner(store: Store, namespace: string, emit: Emit) {
-  const run = scriptCaller(store, namespace, emit);
+  const callStoreScript = scriptCaller(store, namespace, emit);
   return async <T>(
     name: string,
     operation: Verb,
@@ -93,7 +95,7 @@ export function createCommandRunner(store: Store, namespace: string, emit: Emit)
     execute: (options: RunOptions) => Promise<T>,
   ): Promise<T> => {
     const script: QuorumScript = { name, source: "", digest: "", keyLockingDigest: "", execute };
-    return (await run(script, operation, names, [], options)) as T;
+    return (await callStoreScript(script, operation, names, [], options)) as T;
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Claim, UNQUEUED } from "../commands/target.ts";
+import { type Claim, UNQUEUED_TERMS } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
 import { collectReplies } from "./collect-replies.ts";
 import { checkRecordVersions, noMajorityError } from "./node-errors.ts";
@@ -27,34 +27,39 @@ export async function extend(
   const holdingNodes: QuorumNode[] = [];
   const send = async (node: QuorumNode, nodeOptions: RunOptions) => {
     const names = leases.map(({ name }) => name);
-    const remainingTimes = checkRecordVersions(
+    const remainingDurations = checkRecordVersions(
       names,
       await client.commandsFor(node).extend(leases, nodeOptions),
     );
-    remainingTimes.forEach((ms, i) => {
-      if (ms > 0) holdingNodes[i] ??= node;
+    remainingDurations.forEach((remainingMs, i) => {
+      if (remainingMs > 0) holdingNodes[i] ??= node;
     });
-    if (remainingTimes.includes(0)) client.background(restoreMissingLeases(node, remainingTimes));
-    return remainingTimes;
+    if (remainingDurations.includes(0)) client.background(restoreMissingLeases(node, remainingDurations));
+    return remainingDurations;
   };
   const resultPromise = collectReplies(client, { count: leases.length, retries: 0, send }, options);
   /**
    * Restores leases that the majority has but this node lacks. The node may have responded before the majority's result
    * was known, so this waits for that result first.
    */
-  async function restoreMissingLeases(node: QuorumNode, remainingTimes: readonly number[]): Promise<void> {
+  async function restoreMissingLeases(
+    node: QuorumNode,
+    remainingDurations: readonly number[],
+  ): Promise<void> {
     const { results } = await resultPromise;
     const restorations = leases.map((lease, i) => {
-      const isMissing = remainingTimes[i] === 0 && (results[i] ?? 0) > 0;
-      return isMissing ? regainVote(client, node, lease, holdingNodes[i]) : undefined;
+      const isLeaseMissing = remainingDurations[i] === 0 && (results[i] ?? 0) > 0;
+      return isLeaseMissing ? regainVote(client, node, lease, holdingNodes[i]) : undefined;
     });
     await Promise.all(restorations);
   }
   const { results, errors } = await resultPromise;
-  if (results.every((ms) => ms === undefined)) throw noMajorityError(client, errors);
+  if (results.every((remainingMs) => remainingMs === undefined)) throw noMajorityError(client, errors);
   for (const [i, lease] of leases.entries())
     if (results[i] === 0) client.background(endAttempt(client, [lease.name], toAttemptClaim(lease), {}));
-  return results.map((ms = -1) => (ms > 0 ? deductDrift(client, ms) : ms));
+  return results.map((remainingMs = -1) =>
+    remainingMs > 0 ? deductDrift(client, remainingMs) : remainingMs,
+  );
 }
 
 /**
@@ -73,15 +78,15 @@ async function regainVote(
   const { name, ttlMs } = lease;
   const { send, markDecided } = createRound(client, {});
   markDecided();
-  const state =
+  const inspectResult =
     holdingNode &&
     (await send(holdingNode, (options) => client.commandsFor(holdingNode).inspect(name, 1, options)));
-  const holder = state && "value" in state ? state.value.holders[0] : undefined;
+  const holder = inspectResult && "value" in inspectResult ? inspectResult.value.holders[0] : undefined;
   const metadata = holder?.metadata === undefined ? "" : JSON.stringify(holder.metadata);
   await requestVote(client, send, node, {
     names: [name],
     claim: lease,
-    terms: { ...UNQUEUED, ttlMs, metadata },
+    terms: { ...UNQUEUED_TERMS, ttlMs, metadata },
     fence: holder?.fence ?? proposeFence(client),
   });
 }

@@ -23,19 +23,21 @@ export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode,
   const { majority, nodes } = quorum;
   const nodeVotes = [...votes].map(([node, vote]) => ({ node, ...vote }));
   const errors = nodeVotes.flatMap((vote) => ("error" in vote ? [vote.error] : []));
-  const mismatch = errors.find(({ code }) => code === "kind-mismatch");
-  if (mismatch) throw mismatch;
-  const endedCount = nodeVotes.filter(({ vote }) => vote === "ended").length;
+  const kindMismatchError = errors.find(({ code }) => code === "kind-mismatch");
+  if (kindMismatchError) throw kindMismatchError;
+  const endedVoteCount = nodeVotes.filter(({ vote }) => vote === "ended").length;
   const noVotes = nodeVotes.flatMap((vote) => (vote.vote === "no" ? [vote] : []));
-  if (endedCount >= majority || (endedCount > 0 && noVotes.length === 0)) return { status: "ended" };
+  if (endedVoteCount >= majority || (endedVoteCount > 0 && noVotes.length === 0)) return { status: "ended" };
   const [firstNoVote] = noVotes;
   if (firstNoVote) {
-    const yesFreeTimes = nodeVotes.filter(({ vote }) => vote === "yes").map(() => 0);
-    const freeTimes = [...yesFreeTimes, ...noVotes.map(({ freeInMs }) => freeInMs)].sort((a, b) => a - b);
+    const yesVoteFreeInMs = nodeVotes.filter(({ vote }) => vote === "yes").map(() => 0);
+    const sortedFreeInMs = [...yesVoteFreeInMs, ...noVotes.map(({ freeInMs }) => freeInMs)].sort(
+      (a, b) => a - b,
+    );
     return {
       status: "held",
       blocked: firstNoVote.blocked,
-      freeInMs: freeTimes[majority - 1] ?? Math.max(...freeTimes),
+      freeInMs: sortedFreeInMs[majority - 1] ?? Math.max(...sortedFreeInMs),
       heldForMs: Math.max(...noVotes.map(({ heldForMs }) => heldForMs)),
       serverNow: firstNoVote.serverNow,
       rejectedBy: noVotes.length >= majority ? firstNoVote.node : undefined,
@@ -46,20 +48,20 @@ export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode,
 }
 
 function explainMissingVotes(nodeVotes: readonly (VoteResult & { readonly node: QuorumNode })[]): string {
-  const barredDurations = nodeVotes.flatMap((vote) =>
+  const recoveryWaitsMs = nodeVotes.flatMap((vote) =>
     vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : [],
   );
-  const explain = (vote: VoteResult) => {
+  const explainVote = (vote: VoteResult) => {
     if (vote.vote === "silent") return "no response";
     if (vote.vote === "refused") return "refused";
     if (vote.vote !== "barred") return "";
     return vote.forMs > 0
-      ? `new or restarted, and can't vote for at least ${Math.ceil(Math.min(...barredDurations) / 1000)} s (to initialize a ` +
+      ? `new or restarted, and can't vote for at least ${Math.ceil(Math.min(...recoveryWaitsMs) / 1000)} s (to initialize a ` +
           "new quorum, call foundQuorum once with your locks' namespace)"
       : "restarted, and can't vote until a majority of nodes respond with their data intact";
   };
-  const reasons = groupBy(nodeVotes.filter(explain), explain).map(
-    (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explain(group[0])}`,
+  const reasons = groupBy(nodeVotes.filter(explainVote), explainVote).map(
+    (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explainVote(group[0])}`,
   );
   return reasons.join("; ") || "the votes expired before the fencing token was written";
 }

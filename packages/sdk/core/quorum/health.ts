@@ -34,7 +34,7 @@ export async function readHealth(
       const state = reply.error.code === "unavailable" ? "silent" : "refused";
       return { node, state, latencyMs, barredForMs: 0 };
     }
-    const { votes, barredForMs } = reply.value;
-    return { node, state: votes ? "voting" : "barred", latencyMs, barredForMs };
+    const { canVote, barredForMs } = reply.value;
+    return { node, state: canVote ? "voting" : "barred", latencyMs, barredForMs };
   });
 }

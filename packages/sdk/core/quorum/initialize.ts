@@ -28,20 +28,28 @@ export interface FoundingOptions
  * ```
  */
 export async function foundQuorum(stores: readonly Store[], options: FoundingOptions = {}): Promise<void> {
-  const { namespace = "holdfast", ...rest } = options;
+  const { namespace = "holdfast", ...quorumOptions } = options;
   checkNamespace(namespace);
-  checkKnown(rest, ["nodeTimeoutMs", "restarts", "labels", "waitUntil", "clock"], "foundQuorum option");
+  checkKnown(
+    quorumOptions,
+    ["nodeTimeoutMs", "restarts", "labels", "waitUntil", "clock"],
+    "foundQuorum option",
+  );
   // `foundQuorum` waits for every node and leaves no background work, so `waitUntil` can be a no-op.
   const defaults = { nodeTimeoutMs: 5000, waitUntil() {} };
   // Nodes keep the greatest `maxTtlMs` they've seen, so pass the minimum. Clients supply the real value later.
-  const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });
-  const quorum = createQuorumClient(parsed, namespace, undefined);
+  const baseQuorum = createQuorum("foundQuorum", stores, {
+    ...defaults,
+    ...quorumOptions,
+    maxTtlMs: MIN_TTL_MS,
+  });
+  const quorum = createQuorumClient(baseQuorum, namespace, undefined);
   const memberships = await sendToAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
   if (memberships.errors[0]) throw memberships.errors[0];
   checkDistinctNodes(memberships.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
   const minFence = Math.max(...memberships.values.map(({ maxFence }) => maxFence));
-  const admissions = await sendToAll(quorum, {}, (node, options) =>
+  const admissionResults = await sendToAll(quorum, {}, (node, options) =>
     readMembership(quorum, node, options, { epoch: "", minFence }),
   );
-  if (admissions.errors[0]) throw admissions.errors[0];
+  if (admissionResults.errors[0]) throw admissionResults.errors[0];
 }

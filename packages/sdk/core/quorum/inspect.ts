@@ -1,7 +1,7 @@
 import { listNamedLocks } from "../commands/list-locks.ts";
 import type { ListedLock } from "../commands/records.ts";
 import type { InspectReply } from "../commands/replies.ts";
-import { isUnreadable } from "../commands/script-caller.ts";
+import { isUnreadableRecord } from "../commands/script-caller.ts";
 import { groupBy } from "../commands/slots.ts";
 import type { RunOptions } from "../store/store.ts";
 import { readHealth } from "./health.ts";
@@ -23,7 +23,7 @@ export async function inspect(
   options: RunOptions,
 ): Promise<(InspectReply | undefined)[]> {
   if (names.length === 0) return [];
-  const [{ replies, values, errors }, health] = await Promise.all([
+  const [{ replies, values, errors }, nodeHealths] = await Promise.all([
     sendToAll(client, options, (node, nodeOptions) =>
       client.commandsFor(node).inspectAll(names, limit, nodeOptions),
     ),
@@ -31,16 +31,16 @@ export async function inspect(
   ]);
   if (values.length < client.majority) throw noMajorityError(client, errors);
   return names.map((_, i) => {
-    const states = values.flatMap((nodeStates) => nodeStates[i] ?? []);
+    const lockStates = values.flatMap((nodeStates) => nodeStates[i] ?? []);
     // A node has something other than a lock at this key.
-    if (states.length < values.length) return undefined;
-    const nodes = health.map(({ latencyMs, ...node }, nodeIndex) => {
+    if (lockStates.length < values.length) return undefined;
+    const nodes = nodeHealths.map(({ latencyMs, ...node }, nodeIndex) => {
       const reply = replies[nodeIndex];
       const state = reply && "value" in reply ? reply.value[i] : undefined;
       const hash = state?.holders[0]?.hash ?? "";
       return { ...node, latencyMs: Math.round(latencyMs), hash, fence: state?.fence ?? 0 };
     });
-    return { ...mergeNodeStates(client, states), nodes };
+    return { ...mergeNodeStates(client, lockStates), nodes };
   });
 }
 
@@ -53,36 +53,48 @@ export async function findUnreadableError(
   const { errors } = await sendToAll(client, options, (node, nodeOptions) =>
     client.commandsFor(node).inspect(name, 1, nodeOptions),
   );
-  return errors.find(isUnreadable);
+  return errors.find(isUnreadableRecord);
 }
 
 function mergeNodeStates(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
   const { majority } = client;
-  const holdingStates = findMajorityGroup(client, states.length, states, ({ holders }) => holders[0]?.hash);
-  const usedStates = states.filter(({ kind }) => kind !== "unused");
-  const [baseState] = (holdingStates ?? (usedStates.length > 0 ? usedStates : states)) as [InspectReply];
+  const statesWithHolder = findMajorityGroup(
+    client,
+    states.length,
+    states,
+    ({ holders }) => holders[0]?.hash,
+  );
+  const usedLockStates = states.filter(({ kind }) => kind !== "unused");
+  const [baseState] = (statesWithHolder ?? (usedLockStates.length > 0 ? usedLockStates : states)) as [
+    InspectReply,
+  ];
   const fence = agreeOnFence(
     states.map((state) => state.fence),
     majority,
   );
-  const freeState = { ...baseState, used: 0, fence, waiting: 0, holders: [], waiters: [] };
+  const freeLockState = { ...baseState, used: 0, fence, waiting: 0, holders: [], waiters: [] };
   const [holder] = baseState.holders;
-  if (!holdingStates || !holder) return freeState;
+  if (!statesWithHolder || !holder) return freeLockState;
   // Each node has its own clock, so only durations can be compared.
-  const remainingTimes = holdingStates.map((state) => (state.holders[0]?.expiry ?? 0) - state.serverNow);
+  const remainingDurations = statesWithHolder.map(
+    (state) => (state.holders[0]?.expiry ?? 0) - state.serverNow,
+  );
   return {
-    ...freeState,
+    ...freeLockState,
     used: 1,
     holders: [
       {
         ...holder,
-        expiry: baseState.serverNow + nthLargest(remainingTimes, Math.min(majority, remainingTimes.length)),
+        expiry:
+          baseState.serverNow + nthLargest(remainingDurations, Math.min(majority, remainingDurations.length)),
         fence: agreeOnFence(
-          holdingStates.map((state) => state.holders[0]?.fence ?? 0),
+          statesWithHolder.map((state) => state.holders[0]?.fence ?? 0),
           majority,
         ),
         // A node that lost its data and voted again may lack the metadata.
-        metadata: holdingStates.map(({ holders }) => holders[0]?.metadata).find((json) => json !== undefined),
+        metadata: statesWithHolder
+          .map(({ holders }) => holders[0]?.metadata)
+          .find((json) => json !== undefined),
       },
     ],
   };
@@ -123,9 +135,9 @@ export async function listQuorumLocks(
   );
   if (values.length < client.majority) throw noMajorityError(client, errors);
   return groupBy(values.flat(), ({ name }) => name).map((locks) => {
-    const holdingStates = findMajorityGroup(client, values.length, locks, ({ holder }) => holder?.hash);
-    if (!holdingStates) return { ...locks[0], used: 0, holders: 0, holder: undefined };
+    const statesWithHolder = findMajorityGroup(client, values.length, locks, ({ holder }) => holder?.hash);
+    if (!statesWithHolder) return { ...locks[0], used: 0, holders: 0, holder: undefined };
     // A node that lost its data and voted again may lack the metadata.
-    return holdingStates.find(({ holder }) => holder?.metadata !== undefined) ?? holdingStates[0];
+    return statesWithHolder.find(({ holder }) => holder?.metadata !== undefined) ?? statesWithHolder[0];
   });
 }

@@ -1,8 +1,10 @@
-export function findRepeatedValue(numbers: readonly number[], count: number): number | undefined {
-  return numbers.find((number) => numbers.filter((other) => other === number).length >= count);
+export function findRepeatedValue(numbers: readonly number[], minOccurrences: number): number | undefined {
+  return numbers.find(
+    (number) => numbers.filter((otherNumber) => otherNumber === number).length >= minOccurrences,
+  );
 }
 
-/** Returns the `count`-th largest number, or 0 if there are too few. */
-export function nthLargest(numbers: readonly number[], count: number): number {
-  return [...numbers].sort((a, b) => b - a)[count - 1] ?? 0;
+/** Returns the `rank`-th largest number, or 0 if there are too few. */
+export function nthLargest(numbers: readonly number[], rank: number): number {
+  return [...numbers].sort((a, b) => b - a)[rank - 1] ?? 0;
 }

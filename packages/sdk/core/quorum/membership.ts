@@ -5,10 +5,10 @@ import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, sendToAll } from "./round.ts";
 
-interface Membership {
+interface NodeMembership {
   /** Changes whenever the node may have lost data. */
   readonly epoch: string;
-  readonly votes: boolean;
+  readonly canVote: boolean;
   /** Milliseconds until the node can be admitted. */
   readonly barredForMs: number;
   /** An upper bound on every fencing token the node has seen. */
@@ -20,7 +20,7 @@ export function epochArgs({ nextEpochName, maxTtlMs, restarts }: Quorum): string
   return [nextEpochName(), String(maxTtlMs), restarts];
 }
 
-interface Admission {
+interface NodeAdmission {
   /** The epoch to admit. "" admits any epoch, even during the node's waiting period. */
   readonly epoch: string;
   /** The node only votes with fencing tokens above this value. */
@@ -32,17 +32,17 @@ export async function readMembership(
   quorum: QuorumClient,
   { store }: QuorumNode,
   options: RunOptions,
-  admission?: Admission,
-): Promise<Membership> {
+  admission?: NodeAdmission,
+): Promise<NodeMembership> {
   const args = epochArgs(quorum);
   if (admission) args.push(admission.epoch, String(admission.minFence));
-  const reply = await store.run(membershipScript, [quorum.memberKey], args, options);
-  checkReadable(quorum.memberKey, decodeList(reply));
-  const [epoch, state, forMs, maxFence] = decodeList(reply);
+  const reply = await store.run(membershipScript, [quorum.membershipKey], args, options);
+  checkReadable(quorum.membershipKey, decodeList(reply));
+  const [epoch, state, recoveryWaitMs, maxFence] = decodeList(reply);
   return {
     epoch: decodeString(epoch),
-    votes: decodeString(state) === "voting",
-    barredForMs: decodeInteger(forMs),
+    canVote: decodeString(state) === "voting",
+    barredForMs: decodeInteger(recoveryWaitMs),
     maxFence: decodeInteger(maxFence),
   };
 }
@@ -57,14 +57,14 @@ export async function readMembership(
  */
 export async function admitNode(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
   const { values } = await sendToAll(quorum, {}, (peer, options) => readMembership(quorum, peer, options));
-  const recoveringCount = values.filter(({ votes }) => !votes).length;
+  const recoveringNodeCount = values.filter(({ canVote }) => !canVote).length;
   const hasEnoughReplies =
-    values.length - recoveringCount >= quorum.majority ||
-    recoveringCount > quorum.nodes.length - quorum.majority;
+    values.length - recoveringNodeCount >= quorum.majority ||
+    recoveringNodeCount > quorum.nodes.length - quorum.majority;
   if (!hasEnoughReplies) return false;
   const minFence = Math.max(...values.map(({ maxFence }) => maxFence));
   const reply = await createRound(quorum, {}).send(node, (options) =>
     readMembership(quorum, node, options, { epoch, minFence }),
   );
-  return "value" in reply && reply.value.votes;
+  return "value" in reply && reply.value.canVote;
 }

@@ -9,7 +9,7 @@ export class NodeError extends HoldfastError {
    * Whether the store threw something other than a HoldfastError, available as `cause`. For example, Next.js throws its
    * own error to signal that a page is dynamic.
    */
-  readonly isForeign: boolean;
+  readonly isNonHoldfastError: boolean;
   readonly isOutage: boolean;
 
   constructor(label: string, error: unknown) {
@@ -22,15 +22,15 @@ export class NodeError extends HoldfastError {
         reason: REFUSAL_REASONS.find((reason) => reason === holdfastError?.reason),
       },
     );
-    this.isForeign = !holdfastError;
+    this.isNonHoldfastError = !holdfastError;
     this.isOutage = error instanceof OutageError;
   }
 }
 
 /** Checks a script's per-lock results. -1 means a newer version wrote the record. */
-export function checkRecordVersions([name]: readonly string[], results: number[]): number[] {
-  if (results.includes(-1)) checkReadable(name, ["newer"]);
-  return results;
+export function checkRecordVersions([name]: readonly string[], lockResults: number[]): number[] {
+  if (lockResults.includes(-1)) checkReadable(name, ["newer"]);
+  return lockResults;
 }
 
 /**
@@ -47,12 +47,12 @@ export function noMajorityError(
   const maxFailures = nodes.length - majority;
   const rejections = errors.filter(({ code }) => code !== "unavailable");
   if (rejections.length > maxFailures) return rejections[0];
-  const foreignErrors = errors.filter(({ isForeign }) => isForeign);
-  if (foreignErrors.length > maxFailures) return foreignErrors[0]?.cause;
+  const nonHoldfastErrors = errors.filter(({ isNonHoldfastError }) => isNonHoldfastError);
+  if (nonHoldfastErrors.length > maxFailures) return nonHoldfastErrors[0]?.cause;
   const unavailableError = errors.find(({ code }) => code === "unavailable");
   const explanation = unavailableError?.cause ? ` ${unavailableError.message}` : "";
-  const isDown = errors.filter(({ isOutage }) => isOutage).length > maxFailures;
-  return new (isDown ? OutageError : HoldfastError)("unavailable", message + explanation, {
+  const isQuorumDown = errors.filter(({ isOutage }) => isOutage).length > maxFailures;
+  return new (isQuorumDown ? OutageError : HoldfastError)("unavailable", message + explanation, {
     cause: unavailableError?.cause,
   });
 }

@@ -5,7 +5,7 @@ import type { Quorum } from "./quorum.ts";
 export class PendingRequests {
   readonly #quorum: Quorum;
   readonly #signal: AbortSignal | undefined;
-  #count = 0;
+  #pendingCount = 0;
   #onReply = () => {};
 
   constructor(quorum: Quorum, signal: AbortSignal | undefined) {
@@ -14,15 +14,15 @@ export class PendingRequests {
   }
 
   get count(): number {
-    return this.#count;
+    return this.#pendingCount;
   }
 
   /** `request` must not reject. */
   add(request: Promise<unknown>): void {
-    this.#count++;
+    this.#pendingCount++;
     this.#quorum.background(
       request.then(() => {
-        this.#count--;
+        this.#pendingCount--;
         this.#onReply();
       }),
     );
@@ -30,11 +30,11 @@ export class PendingRequests {
 
   /** Returns false if no request finishes within `timeoutMs`. Rejects with the abort reason if aborted. */
   async next(timeoutMs: number = MAX_TIMER_MS): Promise<boolean> {
-    const reply = new Promise<true>((resolve) => {
+    const nextReply = new Promise<true>((resolve) => {
       this.#onReply = () => resolve(true);
     });
     // With no timeout, this timer shouldn't keep the process alive. The in-flight requests do that.
     const isBackground = timeoutMs >= MAX_TIMER_MS;
-    return (await raceTimeout(this.#quorum.clock, timeoutMs, reply, this.#signal, isBackground)) ?? false;
+    return (await raceTimeout(this.#quorum.clock, timeoutMs, nextReply, this.#signal, isBackground)) ?? false;
   }
 }

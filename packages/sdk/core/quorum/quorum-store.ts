@@ -8,7 +8,7 @@ import { listQuorumLocks } from "./inspect.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { scan } from "./scan.ts";
-import { callScript } from "./script-calls.ts";
+import { emulateScript } from "./script-calls.ts";
 
 /** Options for a quorum's `health` method. */
 export interface HealthOptions {
@@ -60,7 +60,7 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
     },
     async run(script, keys, args, options = {}) {
       const { execute } = script as Partial<QuorumScript>;
-      if (!execute) return callScript(quorum, store, script.name, keys, args, options);
+      if (!execute) return emulateScript(quorum, store, script.name, keys, args, options);
       options.onSend?.();
       return (await execute(options)) as Reply;
     },

@@ -1,4 +1,4 @@
-import { createBackground, type RunInBackground } from "../background.ts";
+import { createBackgroundRunner, type RunInBackground } from "../background.ts";
 import type { Instant } from "../clock.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
@@ -59,26 +59,26 @@ export function createQuorum(apiName: string, stores: readonly Store[], options:
       randomPrefix ??= randomToken(clock);
       return `${randomPrefix}.${++epochCounter}`;
     },
-    background: createBackground(apiName, waitUntil),
+    background: createBackgroundRunner(apiName, waitUntil),
   };
 }
 
 export interface QuorumClient extends Quorum {
   readonly namespace: string;
-  readonly memberKey: string;
+  readonly membershipKey: string;
   /** Returns a node's ordinary single-store commands. */
   readonly commandsFor: (node: QuorumNode) => StoreCommands;
 }
 
 export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit): QuorumClient {
-  const commands = new Map(
+  const commandsByNode = new Map(
     quorum.nodes.map((node) => [node, lockCommands(node.store, namespace, emit)] as const),
   );
   return {
     ...quorum,
     namespace,
-    memberKey: `${quorum.membership ?? namespace}:member`,
-    commandsFor: (node) => commands.get(node) as StoreCommands,
+    membershipKey: `${quorum.membership ?? namespace}:member`,
+    commandsFor: (node) => commandsByNode.get(node) as StoreCommands,
   };
 }
 
@@ -86,6 +86,6 @@ export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit
  * Reduces a remaining duration by the configured clock drift. Dividing by 0.99 offsets the 1% that every lease already
  * deducts.
  */
-export function deductDrift({ driftFactor }: Quorum, ms: number): number {
-  return Math.floor((ms * (1 - driftFactor)) / 0.99);
+export function deductDrift({ driftFactor }: Quorum, durationMs: number): number {
+  return Math.floor((durationMs * (1 - driftFactor)) / 0.99);
 }

@@ -14,7 +14,7 @@ import { withdrawVote } from "./vote.ts";
 export async function endAttempt(
   client: QuorumClient,
   names: readonly string[],
-  attempt: Claim,
+  attemptClaim: Claim,
   options: RunOptions,
 ): Promise<boolean> {
   const { majority, nodes } = client;
@@ -22,13 +22,13 @@ export async function endAttempt(
     count: names.length,
     // An orphaned vote blocks the lock, so retry a failed node even after the result is known.
     retries: 1,
-    send: (node, nodeOptions) => withdrawVote(client, node, names, attempt, "final", nodeOptions),
+    send: (node, nodeOptions) => withdrawVote(client, node, names, attemptClaim, "final", nodeOptions),
   };
   const { results, errors } = await collectReplies(client, request, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
     throw noMajorityError(client, errors);
   // Count an undecided result as held, because an unresponsive node may have had the lease.
-  return results.every((held) => held !== 0);
+  return results.every((heldFlag) => heldFlag !== 0);
 }
 
 /** Revokes a lock's leases on every node. Returns whether any node had one. */
@@ -43,7 +43,7 @@ export async function forceRelease(
     client,
     options,
     (node, nodeOptions) => client.commandsFor(node).forceRelease(name, attempt, nodeOptions, holder),
-    (released) => (released ? "yes" : "no"),
+    (wasReleased) => (wasReleased ? "yes" : "no"),
   );
   if (values.length < client.majority) throw noMajorityError(client, errors);
   return values.includes(true);

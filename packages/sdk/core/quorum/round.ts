@@ -20,7 +20,7 @@ export type SendToNode = <T>(
 ) => Promise<NodeResult<T>>;
 
 /** The requests sent to multiple nodes for one operation. */
-export interface Round {
+export interface RequestRound {
   readonly send: SendToNode;
   readonly signal: AbortSignal | undefined;
   /** Ends the round. Failed requests are then retried at most `retries` times. */
@@ -28,12 +28,12 @@ export interface Round {
 }
 
 /** Each request uses the node timeout, capped by the caller's remaining budget. */
-export function createRound(quorum: Quorum, options: RunOptions, retries = 0): Round {
+export function createRound(quorum: Quorum, options: RunOptions, retries = 0): RequestRound {
   const { clock, nodeTimeoutMs } = quorum;
   const { signal, background, onRetry } = options;
   const roundStartedAt = instant(clock);
-  let isOpen = true;
-  const retryWhile = (attempt: number) => isOpen || attempt <= retries;
+  let isRoundOpen = true;
+  const retryWhile = (attempt: number) => isRoundOpen || attempt <= retries;
   return {
     signal,
     async send(node, request, toVote = () => "yes") {
@@ -46,12 +46,12 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
         return durationMs;
       };
       try {
-        const limits = { budgetMs: timeoutMs, attemptMs: timeoutMs };
-        const value = await request({ signal, background, onRetry, retryWhile, ...limits });
+        const timeLimits = { budgetMs: timeoutMs, attemptMs: timeoutMs };
+        const value = await request({ signal, background, onRetry, retryWhile, ...timeLimits });
         node.latencyMs = reportVote(toVote(value));
         return { value, durationMs: node.latencyMs };
-      } catch (thrown) {
-        const error = new NodeError(node.label, thrown);
+      } catch (caughtError) {
+        const error = new NodeError(node.label, caughtError);
         // The caller aborted, which says nothing about the node's health, so don't report a vote.
         if (signal?.aborted) return { error, durationMs: elapsedMs(clock, sentAt) };
         node.latencyMs = undefined;
@@ -59,7 +59,7 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
       }
     },
     markDecided() {
-      isOpen = false;
+      isRoundOpen = false;
     },
   };
 }

@@ -1,6 +1,6 @@
 import { scanKeys } from "../commands/list-keys.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
-import { parseName } from "../names.ts";
+import { parseLockName } from "../names.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
@@ -36,26 +36,26 @@ export async function scan(
   const page = await send(node, (runOptions) => scanKeys(node.store, nodeCursor, pattern, count, runOptions));
   if ("error" in page) {
     options.signal?.throwIfAborted();
-    if (page.error.isForeign) throw page.error.cause;
+    if (page.error.isNonHoldfastError) throw page.error.cause;
     if (page.error.code !== "unavailable") throw page.error;
     if (silent + 1 >= majority) throw noMajorityError(quorum, [page.error]);
     return [encodeCursor({ index: index + 1, silent: silent + 1, nodeCursor: "0" })];
   }
   const [nextCursor = "0", ...foundKeys] = page.value;
-  const keys = await omitAlreadyListed(send, nodes.slice(0, index), [...new Set(foundKeys)]);
+  const keys = await omitListedKeys(send, nodes.slice(0, index), [...new Set(foundKeys)]);
   if (nextCursor !== "0") return [encodeCursor({ index, silent, nodeCursor: nextCursor }), ...keys];
-  const isLast = index + 1 - silent > nodes.length - majority;
-  return [isLast ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
+  const isLastNode = index + 1 - silent > nodes.length - majority;
+  return [isLastNode ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
-async function omitAlreadyListed(
+async function omitListedKeys(
   send: SendToNode,
   earlierNodes: Quorum["nodes"],
   keys: readonly string[],
 ): Promise<string[]> {
   const [namespace] = keys[0]?.split(":{", 1) ?? [];
   if (namespace === undefined) return [];
-  const names = keys.map((key) => parseName(namespace, key));
+  const names = keys.map((key) => parseLockName(namespace, key));
   const replies = await Promise.all(
     earlierNodes.map((earlierNode) =>
       send(earlierNode, (runOptions) => listNamedLocks(earlierNode.store, namespace, names, runOptions)),
@@ -73,6 +73,6 @@ function encodeCursor({ index, silent, nodeCursor }: ScanPosition): string {
 }
 
 function decodeCursor(cursor: string): ScanPosition {
-  const [digits = "0", nodeCursor = "0"] = cursor.split(/\.(.*)/);
-  return { index: Math.floor(Number(digits) / 10), silent: Number(digits) % 10, nodeCursor };
+  const [positionDigits = "0", nodeCursor = "0"] = cursor.split(/\.(.*)/);
+  return { index: Math.floor(Number(positionDigits) / 10), silent: Number(positionDigits) % 10, nodeCursor };
 }

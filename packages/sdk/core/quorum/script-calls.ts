@@ -1,8 +1,8 @@
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { decodeMetadata } from "../commands/replies.ts";
-import { type AttemptTerms, mutex, type Target, UNQUEUED } from "../commands/target.ts";
+import { type AttemptTerms, mutex, type Target, UNQUEUED_TERMS } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { KEYS_PER_NAME, parseName } from "../names.ts";
+import { KEYS_PER_NAME, parseLockName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { quorumCommands } from "./commands.ts";
 import type { Quorum } from "./quorum.ts";
@@ -11,10 +11,10 @@ import type { Quorum } from "./quorum.ts";
 // so the SDK passes its Lua scripts to `run` instead. This file emulates those scripts' arguments and replies, and is
 // used only with such wrappers.
 
-export async function callScript(
+export async function emulateScript(
   quorum: Quorum,
   store: Store,
-  script: string,
+  scriptName: string,
   keys: readonly string[],
   args: readonly string[],
   options: RunOptions,
@@ -23,12 +23,12 @@ export async function callScript(
   const recordKeys = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
   const [firstKey = ""] = recordKeys;
   const namespace = firstKey.slice(0, firstKey.indexOf(":{"));
-  const names = recordKeys.map((key) => parseName(namespace, key));
+  const names = recordKeys.map((key) => parseLockName(namespace, key));
   const [name = ""] = names;
   const commands = quorumCommands(quorum, store, namespace, undefined);
   const argAt = (i: number) => args[i] ?? "";
 
-  switch (script) {
+  switch (scriptName) {
     case "acquire": {
       const { claim, terms } = decodeQueueEntry(argAt(2));
       const target = { ...mutex(name), kind: argAt(0) as Target["kind"] };
@@ -61,8 +61,8 @@ export async function callScript(
     }
     case "release": {
       const leases = names.map((name, i) => ({ name, fence: Number(argAt(2 + i)) }));
-      const released = await commands.release(leases, { attempt: argAt(0), owner: argAt(1) }, options);
-      return names.map(() => Number(released));
+      const wasReleased = await commands.release(leases, { attempt: argAt(0), owner: argAt(1) }, options);
+      return names.map(() => Number(wasReleased));
     }
     case "cancel":
       for (const [i, name] of names.entries()) {
@@ -75,23 +75,23 @@ export async function callScript(
     case "inspect": {
       const inspection = await commands.inspect(name, Number(argAt(0)), options);
       const { kind, capacity, used, fence, serverNow, closedUntil, waiting, holders } = inspection;
-      const rows = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
+      const holderRows = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
         ...[hash, expiry, fence, weight, mode],
         metadata === undefined ? "-" : JSON.stringify(metadata),
         0,
       ]);
-      return [kind, capacity, used, fence, serverNow, closedUntil, waiting, rows, []];
+      return [kind, capacity, used, fence, serverNow, closedUntil, waiting, holderRows, []];
     }
     default:
       throw invalid(
-        `a quorum cannot run the script "${script}". If you wrap a quorum store, copy all its properties: { ...store, run }.`,
+        `a quorum cannot run the script "${scriptName}". If you wrap a quorum store, copy all its properties: { ...store, run }.`,
       );
   }
 }
 
 function decodeQueueEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
-  const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , json = "-"] = entry.split(" ");
-  const metadata = decodeMetadata(json) === undefined ? "" : json;
-  const terms = { ...UNQUEUED, ttlMs: Number(ttlMs), lockDelayMs: Number(lockDelayMs), metadata };
+  const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , metadataJson = "-"] = entry.split(" ");
+  const metadata = decodeMetadata(metadataJson) === undefined ? "" : metadataJson;
+  const terms = { ...UNQUEUED_TERMS, ttlMs: Number(ttlMs), lockDelayMs: Number(lockDelayMs), metadata };
   return { claim: { attempt, owner }, terms };
 }

@@ -10,7 +10,7 @@ import { proposeFence } from "./vote.ts";
  * After a node votes no, later tries contact that node before the others, up to this many times. Then one try contacts
  * all nodes concurrently, in case that node missed a release and would keep voting no.
  */
-const MAX_SINGLE_NODE_TRIES = 3;
+const MAX_FIRST_NODE_TRIES = 3;
 const LONG_HOLD_ROUND_TRIPS = 5;
 /**
  * How many waiting attempts to remember. A process usually has fewer than this. If it has more, the oldest attempt is
@@ -26,8 +26,8 @@ export async function tryToAcquire(
   terms: AttemptTerms,
   options: RunOptions,
 ): Promise<Exclude<AcquireAllReply, { status: "apart" }>> {
-  const { waiting } = client;
-  const history = waiting.get(attempt) ?? { first: undefined, left: 0, splitVotes: 0 };
+  const { waiting: historyByAttempt } = client;
+  const history = historyByAttempt.get(attempt) ?? { first: undefined, left: 0, splitVotes: 0 };
   const firstNode = names.length === 1 && history.left-- > 0 ? history.first : undefined;
   // Each try has its own owner. Otherwise, withdrawing a failed try's votes could remove the next try's votes. A lease
   // belongs to the try that won it.
@@ -35,19 +35,19 @@ export async function tryToAcquire(
   const candidate = { names, claim, terms, fence: proposeFence(client) };
   const outcome = await acquireMajority(client, candidate, firstNode, 1 + history.splitVotes, options);
   if (outcome.status !== "held") {
-    waiting.delete(attempt);
+    historyByAttempt.delete(attempt);
     return outcome;
   }
-  const { rejectedBy, ...busy } = outcome;
+  const { rejectedBy, ...busyReply } = outcome;
   const splitVotes = rejectedBy ? 0 : history.splitVotes + 1;
   if (!rejectedBy || rejectedBy !== firstNode) {
-    const nextFirstNode = isHeldLong(client, busy.heldForMs) ? rejectedBy : undefined;
-    waiting.delete(attempt);
-    waiting.set(attempt, { first: nextFirstNode, left: MAX_SINGLE_NODE_TRIES, splitVotes });
-    const [oldest = ""] = waiting.keys();
-    if (waiting.size > MAX_WAITING_ATTEMPTS) waiting.delete(oldest);
+    const nextFirstNode = isLockHeldLong(client, busyReply.heldForMs) ? rejectedBy : undefined;
+    historyByAttempt.delete(attempt);
+    historyByAttempt.set(attempt, { first: nextFirstNode, left: MAX_FIRST_NODE_TRIES, splitVotes });
+    const [oldestAttempt = ""] = historyByAttempt.keys();
+    if (historyByAttempt.size > MAX_WAITING_ATTEMPTS) historyByAttempt.delete(oldestAttempt);
   }
-  return { ...busy, retryInMs: retryInMs(client, busy, splitVotes) };
+  return { ...busyReply, retryInMs: retryInMs(client, busyReply, splitVotes) };
 }
 
 export function toAttemptClaim({ attempt, owner }: Claim): Claim {
@@ -59,9 +59,9 @@ export function toAttemptClaim({ attempt, owner }: Claim): Claim {
  * first. That check reduces load while the lock is held, but adds a round trip if it's free, and a short lease has
  * usually ended by the next try.
  */
-function isHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
-  const roundTrips = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
-  return heldForMs >= LONG_HOLD_ROUND_TRIPS * (roundTrips[majority - 1] ?? 0);
+function isLockHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
+  const roundTripTimes = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
+  return heldForMs >= LONG_HOLD_ROUND_TRIPS * (roundTripTimes[majority - 1] ?? 0);
 }
 
 const MIN_RETRY_DELAY_MS = 20;
@@ -78,10 +78,10 @@ function retryInMs(
   { freeInMs, heldForMs }: { readonly freeInMs: number; readonly heldForMs: number },
   splitVotes: number,
 ): number {
-  const rangeMs = Math.min(MIN_JITTER_RANGE_MS * 2 ** splitVotes, MAX_JITTER_RANGE_MS);
-  const heldRangeMs = Math.min(Math.max(heldForMs / 2, rangeMs), MAX_JITTER_RANGE_MS);
-  const delayMs = Math.max(heldRangeMs * randomFraction(clock), MIN_RETRY_DELAY_MS);
-  const afterExpiryMs =
-    freeInMs + MIN_RETRY_DELAY_MS + (rangeMs - MIN_RETRY_DELAY_MS) * randomFraction(clock);
-  return Math.ceil(Math.min(delayMs, afterExpiryMs));
+  const jitterRangeMs = Math.min(MIN_JITTER_RANGE_MS * 2 ** splitVotes, MAX_JITTER_RANGE_MS);
+  const holdScaledRangeMs = Math.min(Math.max(heldForMs / 2, jitterRangeMs), MAX_JITTER_RANGE_MS);
+  const delayMs = Math.max(holdScaledRangeMs * randomFraction(clock), MIN_RETRY_DELAY_MS);
+  const afterExpiryDelayMs =
+    freeInMs + MIN_RETRY_DELAY_MS + (jitterRangeMs - MIN_RETRY_DELAY_MS) * randomFraction(clock);
+  return Math.ceil(Math.min(delayMs, afterExpiryDelayMs));
 }

@@ -27,14 +27,14 @@ export interface AcksOptions {
 }
 
 /** Implements the `acks` option. It's an object so that bundles without the option can omit the code. */
-export interface Acks extends Required<AcksOptions> {
+export interface ReplicaAcks extends Required<AcksOptions> {
   /**
    * Call this before each script execution. WAIT only covers writes made on its own connection, so the script and WAIT
    * must share one. The first call verifies that the server runs a request's two commands on the same connection.
    *
    * @throws HoldfastError `refused` if it doesn't, or `unauthorized` if the check isn't permitted.
    */
-  begin(send: SendCommand, traits: ServerTraits): Promise<Acknowledgment>;
+  begin(send: SendCommand, traits: ServerTraits): Promise<ScriptAcknowledgment>;
   /**
    * Forces waiters to confirm grants received by notification. Such a grant was written by another client's release,
    * which didn't wait for replicas. This rewrites the notification's lease to 0 ms, so the waiter has to send an
@@ -44,7 +44,7 @@ export interface Acks extends Required<AcksOptions> {
 }
 
 /** @throws HoldfastError `invalid-argument` for an invalid option. `timeoutMs` is the store's timeout. */
-export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): Acks | undefined {
+export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): ReplicaAcks | undefined {
   if (options === undefined) return undefined;
   const knownOptions = ["replicas", "timeoutMs", "onTooFew", "fsync"];
   const { onTooFew = "fail", fsync = false, ...acks } = checkKnown(options, knownOptions, "acks option");
@@ -66,7 +66,7 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
 }
 
 /** How many times to compare connection IDs. With a pool of two, one check would pass by luck half the time. */
-const CONNECTION_CHECKS = 10;
+const CONNECTION_CHECK_COUNT = 10;
 
 /**
  * Compares the IDs of the connections that run a request's two commands. Upstash rejects CLIENT over REST, which is
@@ -75,7 +75,7 @@ const CONNECTION_CHECKS = 10;
  */
 async function checkSameConnection(send: SendCommand): Promise<void> {
   const clientIdCommand = ["CLIENT", "ID"];
-  for (let i = 0; i < CONNECTION_CHECKS; i++) {
+  for (let i = 0; i < CONNECTION_CHECK_COUNT; i++) {
     const [reply, nextReply] = await send(clientIdCommand, () => clientIdCommand);
     if ("error" in reply) {
       const error = serverError("acks", reply.error);
@@ -91,17 +91,17 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
 }
 
 /** Handles replica acknowledgment for one script. */
-export interface Acknowledgment {
+export interface ScriptAcknowledgment {
   /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
   readonly command: NextCommand;
   /**
-   * Checks the reply to `command`. `required` is true if the script's reply depends on its writes, so replicas need to
+   * Checks the reply to `command`. `isAckRequired` is true if the script's reply depends on its writes, so replicas need to
    * acknowledge them.
    *
    * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
    * rejected the command.
    */
-  check(reply: CommandReply | undefined, required: boolean, options: RunOptions): void;
+  check(reply: CommandReply | undefined, isAckRequired: boolean, options: RunOptions): void;
 }
 
 function createAcknowledgment({
@@ -109,15 +109,15 @@ function createAcknowledgment({
   timeoutMs,
   onTooFew,
   fsync,
-}: Required<AcksOptions>): Acknowledgment {
+}: Required<AcksOptions>): ScriptAcknowledgment {
   const wanted = replicas + Number(fsync);
-  let waitedMs = timeoutMs;
+  let replicaWaitMs = timeoutMs;
   return {
-    command(limitMs) {
-      waitedMs = Math.max(Math.floor(Math.min(timeoutMs, limitMs / 2)), 1);
-      return [...(fsync ? ["WAITAOF", "1"] : ["WAIT"]), String(replicas), String(waitedMs)];
+    command(attemptTimeoutMs) {
+      replicaWaitMs = Math.max(Math.floor(Math.min(timeoutMs, attemptTimeoutMs / 2)), 1);
+      return [...(fsync ? ["WAITAOF", "1"] : ["WAIT"]), String(replicas), String(replicaWaitMs)];
     },
-    check(reply, required, { onNotice }) {
+    check(reply, isAckRequired, { onNotice }) {
       if (!reply || "error" in reply)
         throw new UnacknowledgedError(
           reply?.error.startsWith("NOPERM") ? "unauthorized" : "refused",
@@ -129,16 +129,16 @@ function createAcknowledgment({
         );
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
       // each, because non-Redis servers may return anything.
-      const counts: unknown[] = [reply.result].flat();
+      const ackCounts: unknown[] = [reply.result].flat();
       const cappedCount = (max: number, i: number) =>
-        Number.isSafeInteger(counts[i]) ? Math.min(counts[i] as number, max) : 0;
+        Number.isSafeInteger(ackCounts[i]) ? Math.min(ackCounts[i] as number, max) : 0;
       const acknowledged = fsync ? cappedCount(1, 0) + cappedCount(replicas, 1) : cappedCount(replicas, 0);
-      if (!required || acknowledged >= wanted) return;
+      if (!isAckRequired || acknowledged >= wanted) return;
       onNotice?.({ type: "under-replicated", acknowledged, wanted });
       if (onTooFew === "fail")
         throw new UnacknowledgedError(
           "unavailable",
-          `${acknowledged} of ${wanted} ${fsync ? "append-only files" : "replicas"} got the write within ${waitedMs} ms.`,
+          `${acknowledged} of ${wanted} ${fsync ? "append-only files" : "replicas"} got the write within ${replicaWaitMs} ms.`,
         );
     },
   };

@@ -15,7 +15,7 @@ const MAX_BATCH_COMMANDS = 100;
 /** Maximum batch body size: nginx accepts 1 MiB by default, and Upstash 10 MB. A larger command is sent alone. */
 const MAX_BATCH_BYTES = 1_000_000;
 /** Maximum time a command stays queued, since the server may never respond to earlier requests. */
-const MAX_WAIT_MS = 100;
+const MAX_QUEUE_WAIT_MS = 100;
 
 interface QueuedCall {
   readonly commands: readonly (readonly string[])[];
@@ -32,57 +32,57 @@ interface QueuedCall {
  */
 export function batchRequests(clock: Clock, send: SendCommands): SendCommands {
   const maxConcurrent = isWorkerd() ? MAX_CONCURRENT_IN_WORKER : MAX_CONCURRENT_REQUESTS;
-  let queue: QueuedCall[] = [];
-  const inFlight = new Set<AbortSignal>();
-  let timer: unknown;
+  let queuedCalls: QueuedCall[] = [];
+  const inFlightSignals = new Set<AbortSignal>();
+  let flushTimer: unknown;
 
-  const request: SendCommands = async (commands, signal) => {
-    const requestSignal = signal();
-    inFlight.add(requestSignal);
+  const sendRequest: SendCommands = async (commands, getSignal) => {
+    const requestSignal = getSignal();
+    inFlightSignals.add(requestSignal);
     try {
       return await send(commands, () => requestSignal);
     } finally {
-      inFlight.delete(requestSignal);
-      if (queue.length > 0) sendQueued();
+      inFlightSignals.delete(requestSignal);
+      if (queuedCalls.length > 0) sendQueuedCalls();
     }
   };
 
-  function isFull(): boolean {
+  function isAtConcurrencyLimit(): boolean {
     // Stop counting aborted requests, because some `fetch` implementations ignore the signal and never settle.
-    if (inFlight.size >= maxConcurrent)
-      for (const signal of inFlight) if (signal.aborted) inFlight.delete(signal);
-    return inFlight.size >= maxConcurrent;
+    if (inFlightSignals.size >= maxConcurrent)
+      for (const signal of inFlightSignals) if (signal.aborted) inFlightSignals.delete(signal);
+    return inFlightSignals.size >= maxConcurrent;
   }
 
-  function sendQueued(): void {
-    clock.clearTimeout(timer);
-    queue = queue.filter(isActive);
-    const calls = queue.splice(0, batchSize(queue));
-    if (queue.length > 0) timer = backgroundTimer(clock, sendQueued, MAX_WAIT_MS);
-    void sendBatch(request, calls);
+  function sendQueuedCalls(): void {
+    clock.clearTimeout(flushTimer);
+    queuedCalls = queuedCalls.filter(isCallActive);
+    const calls = queuedCalls.splice(0, batchSize(queuedCalls));
+    if (queuedCalls.length > 0) flushTimer = backgroundTimer(clock, sendQueuedCalls, MAX_QUEUE_WAIT_MS);
+    void sendBatch(sendRequest, calls);
   }
 
   return (commands, signal, onResend) => {
-    if (queue.length === 0 && !isFull()) return request(commands, signal);
+    if (queuedCalls.length === 0 && !isAtConcurrencyLimit()) return sendRequest(commands, signal);
     return new Promise((resolve, reject) => {
       const bytes = new TextEncoder().encode(JSON.stringify(commands)).length;
-      queue.push({ commands, bytes, signal, onResend, resolve, reject });
-      if (queue.length === 1) timer = backgroundTimer(clock, sendQueued, MAX_WAIT_MS);
+      queuedCalls.push({ commands, bytes, signal, onResend, resolve, reject });
+      if (queuedCalls.length === 1) flushTimer = backgroundTimer(clock, sendQueuedCalls, MAX_QUEUE_WAIT_MS);
     });
   };
 }
 
-function isActive({ signal }: QueuedCall): boolean {
+function isCallActive({ signal }: QueuedCall): boolean {
   return !signal().aborted;
 }
 
 function batchSize(calls: readonly QueuedCall[]): number {
-  let bytes = 0;
+  let batchBytes = 0;
   for (const [i, call] of calls.entries()) {
-    bytes += call.bytes;
+    batchBytes += call.bytes;
     // Don't batch a script that waits for replicas, because it would delay the other calls.
-    const fits = i < MAX_BATCH_COMMANDS && bytes <= MAX_BATCH_BYTES && call.commands.length === 1;
-    if (!fits) return Math.max(i, 1);
+    const fitsInBatch = i < MAX_BATCH_COMMANDS && batchBytes <= MAX_BATCH_BYTES && call.commands.length === 1;
+    if (!fitsInBatch) return Math.max(i, 1);
   }
   return calls.length;
 }
@@ -94,13 +94,14 @@ function batchSize(calls: readonly QueuedCall[]): number {
  * Callers are notified of each resend because their commands may already have run, for example if only the reply was
  * too large.
  */
-async function sendBatch(request: SendCommands, calls: readonly QueuedCall[]): Promise<void> {
-  const [first, second] = calls;
-  if (!first) return;
-  if (!second) return request(first.commands, first.signal).then(first.resolve, first.reject);
+async function sendBatch(sendRequest: SendCommands, calls: readonly QueuedCall[]): Promise<void> {
+  const [firstCall, secondCall] = calls;
+  if (!firstCall) return;
+  if (!secondCall)
+    return sendRequest(firstCall.commands, firstCall.signal).then(firstCall.resolve, firstCall.reject);
   try {
     const commands = calls.flatMap((call) => call.commands);
-    const outcomes = await request(commands, sharedSignal(calls));
+    const outcomes = await sendRequest(commands, createBatchSignal(calls));
     if (!mayBeSingleCommandError(outcomes)) {
       for (const [i, { resolve }] of calls.entries()) resolve([outcomes[i] ?? (outcomes[0] as SendOutcome)]);
       return;
@@ -111,18 +112,23 @@ async function sendBatch(request: SendCommands, calls: readonly QueuedCall[]): P
       return;
     }
   }
-  const activeCalls = calls.filter(isActive);
+  const activeCalls = calls.filter(isCallActive);
   for (const call of activeCalls) notify(call.onResend, undefined);
-  const half = Math.ceil(activeCalls.length / 2);
+  const midpoint = Math.ceil(activeCalls.length / 2);
   await Promise.all([
-    sendBatch(request, activeCalls.slice(0, half)),
-    sendBatch(request, activeCalls.slice(half)),
+    sendBatch(sendRequest, activeCalls.slice(0, midpoint)),
+    sendBatch(sendRequest, activeCalls.slice(midpoint)),
   ]);
 }
 
 /** Whether a batch got a single error that might not apply to all its commands. */
-function mayBeSingleCommandError([first, second]: readonly SendOutcome[]): boolean {
-  return first !== undefined && second === undefined && "error" in first && !rejectsAllCommands(first.error);
+function mayBeSingleCommandError([firstOutcome, secondOutcome]: readonly SendOutcome[]): boolean {
+  return (
+    firstOutcome !== undefined &&
+    secondOutcome === undefined &&
+    "error" in firstOutcome &&
+    !rejectsAllCommands(firstOutcome.error)
+  );
 }
 
 /** Copies an error for one call in a batch, because each call adds its own lock name and stack trace. */
@@ -130,9 +136,9 @@ function copyError(error: unknown): unknown {
   return error instanceof HoldfastError ? new HoldfastError(error.code, error.message) : error;
 }
 
-function sharedSignal(calls: readonly QueuedCall[]): () => AbortSignal {
+function createBatchSignal(calls: readonly QueuedCall[]): () => AbortSignal {
   const controller = new AbortController();
-  let activeCount = calls.length;
-  for (const { signal } of calls) onAbort(signal(), () => --activeCount === 0 && controller.abort());
+  let activeCallCount = calls.length;
+  for (const { signal } of calls) onAbort(signal(), () => --activeCallCount === 0 && controller.abort());
   return () => controller.signal;
 }

@@ -8,14 +8,14 @@ const SAME_ZONE_FETCH_FIX = "use a service binding or the global_fetch_strictly_
  * Describes a response that Cloudflare generated instead of the server, or returns "" for any other response. Only the
  * code is quoted, because an error page may echo the request.
  *
- * @param fix - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
+ * @param sameZoneFix - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
  */
-export function cloudflareError(body: string, fix: string = SAME_ZONE_FETCH_FIX): string {
+export function describeCloudflareError(body: string, sameZoneFix: string = SAME_ZONE_FETCH_FIX): string {
   const code = ERROR_CODE_PATTERN.exec(body)?.[1];
   if (!code) return "";
   const advice =
     code === "1042"
-      ? ` (to fetch a Worker in the same zone, ${fix}; also check that the target Worker is deployed)`
+      ? ` (to fetch a Worker in the same zone, ${sameZoneFix}; also check that the target Worker is deployed)`
       : "";
   return `Cloudflare error ${code}${advice}`;
 }

@@ -4,13 +4,13 @@ import {
   type Instant,
   instant,
   MAX_TIMER_MS,
+  requestTimeoutMs,
   systemClock,
-  tryTimeoutMs,
 } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { checkKnown, checkMs } from "../validate.ts";
-import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
+import { type AcksOptions, parseAcks, type ReplicaAcks } from "./acks.ts";
 import { batchRequests } from "./batch-commands.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
@@ -85,29 +85,29 @@ export function storeFromTransport(
    */
   const requestState = perRequest(() => ({
     send: transport.opensConnections ? batchRequests(clock, transport.send) : transport.send,
-    loaders: new Map(),
+    pendingLoads: new Map(),
   }));
 
-  const request = (
+  const sendWithRetries = (
     command: readonly string[],
     options: RunOptions,
     startedAt: Instant,
-    next?: NextCommand,
+    nextCommand?: NextCommand,
     send: SendCommands = requestState().send,
   ) => {
     const onResend = () => {
       options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
       options.onSend?.();
     };
-    const tryOnce = async (limitMs: number) => {
+    const tryOnce = async (attemptTimeoutMs: number) => {
       transport.check?.();
       options.signal?.throwIfAborted();
       options.onSend?.();
-      const commands = next ? [command, next(limitMs)] : [command];
-      const outcomes = await withTimeLimit(clock, limitMs, options, (signal) =>
+      const commands = nextCommand ? [command, nextCommand(attemptTimeoutMs)] : [command];
+      const outcomes = await withTimeLimit(clock, attemptTimeoutMs, options, (signal) =>
         send(commands, signal, onResend),
       );
-      return withHost(
+      return appendHostToFailure(
         "retry" in outcomes ? outcomes : combineOutcomes(outcomes, options.mayReturnQueued),
         transport.host,
       );
@@ -116,19 +116,25 @@ export function storeFromTransport(
       clock,
       retry,
       timeoutMs,
-      next ? withTimeForReplicas(options) : options,
+      nextCommand ? withTimeForReplicas(options) : options,
       tryOnce,
       startedAt,
     );
   };
 
-  const server = { clock, request, traits, acks, loaders: () => requestState().loaders };
+  const scriptServer = {
+    clock,
+    request: sendWithRetries,
+    traits,
+    acks,
+    pendingLoads: () => requestState().pendingLoads,
+  };
   return {
-    run: (script, keys, args, options = {}) => runScript(server, script, keys, args, options),
+    run: (script, keys, args, options = {}) => runScript(scriptServer, script, keys, args, options),
     ...(subscribe && { subscribe: acks ? acks.unproven(subscribe) : subscribe }),
     ...transport.scan?.(async (command, options, send) => {
       try {
-        return (await request(command, options, instant(clock), undefined, send))[0];
+        return (await sendWithRetries(command, options, instant(clock), undefined, send))[0];
       } catch (error) {
         throw recaptureStack(error, options);
       }
@@ -137,18 +143,18 @@ export function storeFromTransport(
 }
 
 /** Adds the host to a failure message, because a wrong address looks like an outage. */
-function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutcome<T> {
+function appendHostToFailure<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutcome<T> {
   if (!host || "answer" in outcome) return outcome;
   return { ...outcome, text: `${outcome.text ?? outcome.retry}. Its host is ${host}` };
 }
 
 /**
- * Makes each attempt's timeout at least `tryTimeoutMs(budgetMs)`, the standard timeout for the request's budget. The
+ * Makes each attempt's timeout at least `requestTimeoutMs(budgetMs)`, the standard timeout for the request's budget. The
  * attempt needs the extra time because it also waits for replicas.
  */
 function withTimeForReplicas(options: RunOptions): RunOptions {
-  const { budgetMs = 0, attemptMs: requestedMs = Number.POSITIVE_INFINITY } = options;
-  return { ...options, attemptMs: Math.max(requestedMs, tryTimeoutMs(budgetMs)) };
+  const { budgetMs = 0, attemptMs: requestedAttemptMs = Number.POSITIVE_INFINITY } = options;
+  return { ...options, attemptMs: Math.max(requestedAttemptMs, requestTimeoutMs(budgetMs)) };
 }
 
 /**
@@ -185,7 +191,7 @@ export interface StoreTiming {
 export interface ParsedTiming {
   readonly timeoutMs: number;
   readonly retry: Required<RetryPolicy>;
-  readonly acks: Acks | undefined;
+  readonly acks: ReplicaAcks | undefined;
   readonly clock: Clock;
 }
 

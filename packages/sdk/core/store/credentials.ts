@@ -3,11 +3,11 @@ import { parseUrl } from "../parse-url.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** Matches a value pasted with its quotes or environment variable name. */
-const EXTRA_TEXT_PATTERN = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
+const QUOTED_OR_PREFIXED_PATTERN = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
 
-function extraTextError(name: "url" | "token", variable: string): HoldfastError {
+function quotedOrPrefixedError(name: "url" | "token", variableName: string): HoldfastError {
   return invalid(
-    `restStore: ${name} must be the value alone, without quotes, spaces, or a variable name; check ${variable}.`,
+    `restStore: ${name} must be the value alone, without quotes, spaces, or a variable name; check ${variableName}.`,
   );
 }
 
@@ -16,12 +16,12 @@ export const UPSTASH_URL_PATTERN: RegExp =
   /^https?:\/\/([^/]+\.)?(upstash\.(com|io)|kv\.vercel-storage\.com)\.?(:\d+)?\//i;
 
 /** @throws HoldfastError `invalid-argument` for an invalid REST endpoint URL. */
-export function checkUrl(text: string, variable: string): string {
-  if (EXTRA_TEXT_PATTERN.test(text)) throw extraTextError("url", variable);
-  if (isTcpUrl(text)) throw tcpUrlError(text, variable);
-  const url = parseUrl(text);
+export function checkUrl(urlText: string, variableName: string): string {
+  if (QUOTED_OR_PREFIXED_PATTERN.test(urlText)) throw quotedOrPrefixedError("url", variableName);
+  if (isTcpUrl(urlText)) throw tcpUrlError(urlText, variableName);
+  const url = parseUrl(urlText);
   if (!url || !/^https?:$/.test(url.protocol))
-    throw invalid(`restStore: url must start with https://; check ${variable}.`);
+    throw invalid(`restStore: url must start with https://; check ${variableName}.`);
   const hasUpstashPath = UPSTASH_URL_PATTERN.test(url.href) && url.pathname !== "/";
   if (hasUpstashPath || url.username || url.password || url.search || url.hash)
     throw invalid(
@@ -36,19 +36,19 @@ export function isTcpUrl(text: string): boolean {
 }
 
 /** A TCP URL contains a password, so the error shows at most the host. */
-function tcpUrlError(text: string, variable: string): HoldfastError {
-  const [scheme] = text.split("//");
+function tcpUrlError(urlText: string, variableName: string): HoldfastError {
+  const [scheme] = urlText.split("//");
   const problem = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;
-  const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(text) ?? [];
+  const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(urlText) ?? [];
   if (upstashHost)
     return invalid(
-      `${problem} Set ${variable} to https://${upstashHost}, its REST URL, and use the REST token.`,
+      `${problem} Set ${variableName} to https://${upstashHost}, its REST URL, and use the REST token.`,
     );
   const fallbackAdvice = isWorkerd()
     ? "Workers can't keep connections between requests, so they need an Upstash-compatible REST API."
     : "If there isn't one, use ioredis or node-redis and pass ioredisStore(client) or nodeRedisStore(client) " +
       'from holdfast/redis as the "store" option.';
-  return invalid(`${problem} Set ${variable} to the database's REST URL. ${fallbackAdvice}`);
+  return invalid(`${problem} Set ${variableName} to the database's REST URL. ${fallbackAdvice}`);
 }
 
 /**
@@ -62,7 +62,8 @@ export function checkEncrypted(apiName: string, url: string): void {
 }
 
 /** @throws HoldfastError `invalid-argument` for a malformed bearer token. */
-export function checkToken(text: string, variable: string): string {
-  if (EXTRA_TEXT_PATTERN.test(text) || /[^!-~]/.test(text)) throw extraTextError("token", variable);
-  return text;
+export function checkToken(tokenText: string, variableName: string): string {
+  if (QUOTED_OR_PREFIXED_PATTERN.test(tokenText) || /[^!-~]/.test(tokenText))
+    throw quotedOrPrefixedError("token", variableName);
+  return tokenText;
 }

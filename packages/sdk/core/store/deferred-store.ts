@@ -4,14 +4,14 @@ export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
 
 /**
  * Creates a store lazily, so a missing environment variable causes no error until first use. That matters because
- * builds import modules without secrets, and apps may load environment variables after their imports. If `create`
+ * builds import modules without secrets, and apps may load environment variables after their imports. If `createEndpointStore`
  * throws, the call rejects with that error and the next call tries again.
  */
-export function deferredStore(create: () => EndpointStore): Store {
-  let instance: EndpointStore | undefined;
+export function deferredStore(createEndpointStore: () => EndpointStore): Store {
+  let cachedStore: EndpointStore | undefined;
   const getStore = () => {
-    instance ??= create();
-    return instance;
+    cachedStore ??= createEndpointStore();
+    return cachedStore;
   };
   return {
     run: async (...args) => await getStore().run(...args),

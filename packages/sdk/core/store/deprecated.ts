@@ -1,5 +1,5 @@
 import { type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
-import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
+import { type AcksOptions, parseAcks, type ReplicaAcks } from "./acks.ts";
 import type { CommandReply as AnyReply, NextCommand } from "./replies.ts";
 import type { TryFailure as Failure } from "./retry.ts";
 import { runScript, type ScriptServer } from "./script-runner.ts";
@@ -68,13 +68,18 @@ export type ScriptRunner = (
 
 /** @deprecated Use `createStore` from `holdfast/store`. */
 export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
-  const server = { clock: systemClock, traits: {}, acks: acks && toAcks(acks), loaders: () => new Map() };
+  const scriptServer = {
+    clock: systemClock,
+    traits: {},
+    acks: acks && toAcks(acks),
+    pendingLoads: () => new Map(),
+  };
   return (send, script, keys, args, options = {}) => {
-    const request: ScriptServer["request"] = async (command, _options, _started, next) => {
-      const reply = await send(command, next);
+    const request: ScriptServer["request"] = async (command, _options, _startedAt, nextCommand) => {
+      const reply = await send(command, nextCommand);
       return [reply, reply.behind];
     };
-    return runScript({ ...server, request }, script, keys, args, options);
+    return runScript({ ...scriptServer, request }, script, keys, args, options);
   };
 }
 
@@ -111,6 +116,8 @@ export async function within<T>(
   return "answer" in outcome ? outcome.answer : { text: "", ...outcome };
 }
 
-function toAcks(options: Required<AcksOptions>): Acks {
-  return "begin" in options ? (options as Acks) : (parseAcks(options, Number.POSITIVE_INFINITY) as Acks);
+function toAcks(options: Required<AcksOptions>): ReplicaAcks {
+  return "begin" in options
+    ? (options as ReplicaAcks)
+    : (parseAcks(options, Number.POSITIVE_INFINITY) as ReplicaAcks);
 }

@@ -20,7 +20,7 @@ export const UPSTASH_VARIABLES: Credentials = {
   token: "UPSTASH_REDIS_REST_TOKEN",
 };
 const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_API_TOKEN" };
-const UPSTASH_SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
+const UPSTASH_SHORT_NAMED_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
 
 /**
  * Finds the database by checking these pairs of environment variables in order: Upstash's pair, Vercel's pair, Vercel's
@@ -31,19 +31,21 @@ const UPSTASH_SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: 
  * found through a fallback differs from `HOLDFAST_REDIS_URL`.
  */
 export function findDatabase(variables: object): FoundCredentials | undefined {
-  const upstash = readPair(variables, UPSTASH_VARIABLES);
-  if (upstash) return upstash;
-  const fallback =
-    readPair(variables, VERCEL_VARIABLES) ?? findPrefixedCredentials(variables) ?? findShort(variables);
+  const upstashCredentials = readCredentialPair(variables, UPSTASH_VARIABLES);
+  if (upstashCredentials) return upstashCredentials;
+  const fallbackCredentials =
+    readCredentialPair(variables, VERCEL_VARIABLES) ??
+    findPrefixedCredentials(variables) ??
+    findShortNamedCredentials(variables);
   // The CLI prefers `HOLDFAST_REDIS_URL` over these fallbacks, so both must point to the same database. Comparing hosts
   // works because Upstash serves TCP and REST from the same host.
   const tcpUrl = readVariable(variables, "HOLDFAST_REDIS_URL");
-  if (fallback && tcpUrl && hostOf(tcpUrl) !== hostOf(fallback.url))
+  if (fallbackCredentials && tcpUrl && hostOf(tcpUrl) !== hostOf(fallbackCredentials.url))
     throw invalid(
-      `HOLDFAST_REDIS_URL and ${fallback.names.url} point to different hosts, so this app and the CLI wouldn't ` +
+      `HOLDFAST_REDIS_URL and ${fallbackCredentials.names.url} point to different hosts, so this app and the CLI wouldn't ` +
         "share locks. Remove HOLDFAST_REDIS_URL, or connect to that Redis with the store option.",
     );
-  return fallback;
+  return fallbackCredentials;
 }
 
 function hostOf(url: string): string | undefined {
@@ -56,22 +58,22 @@ function hostOf(url: string): string | undefined {
 
 /** Vercel prompts for a prefix when a user connects a database to a project. */
 function findPrefixedCredentials(variables: object): FoundCredentials | undefined {
-  const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
-  const [url, ...others] = names;
+  const urlVariables = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
+  const [url, ...otherUrlVariables] = urlVariables;
   if (url === undefined) return undefined;
-  if (others.length > 0)
+  if (otherUrlVariables.length > 0)
     throw invalid(
-      `${names.sort().join(" and ")} each specify a database. Set ${UPSTASH_VARIABLES.url} and ` +
+      `${urlVariables.sort().join(" and ")} each specify a database. Set ${UPSTASH_VARIABLES.url} and ` +
         `${UPSTASH_VARIABLES.token} to the one Holdfast should use.`,
     );
-  return readPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
+  return readCredentialPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
 }
 
 /** Reads `UPSTASH_REDIS_URL` only if it's an HTTP URL with a token, because many apps store a TCP URL there. */
-export function findShort(variables: object): FoundCredentials | undefined {
-  const url = readVariable(variables, UPSTASH_SHORT_VARIABLES.url);
-  const token = readVariable(variables, UPSTASH_SHORT_VARIABLES.token);
-  return isHttpUrl(url) && token ? { url, token, names: UPSTASH_SHORT_VARIABLES } : undefined;
+export function findShortNamedCredentials(variables: object): FoundCredentials | undefined {
+  const url = readVariable(variables, UPSTASH_SHORT_NAMED_VARIABLES.url);
+  const token = readVariable(variables, UPSTASH_SHORT_NAMED_VARIABLES.token);
+  return isHttpUrl(url) && token ? { url, token, names: UPSTASH_SHORT_NAMED_VARIABLES } : undefined;
 }
 
 export function isHttpUrl(text: string): boolean {
@@ -83,13 +85,13 @@ export function isHttpUrl(text: string): boolean {
  *
  * @throws HoldfastError `invalid-argument` if only one is set.
  */
-export function readPair(variables: object, names: Credentials): FoundCredentials | undefined {
+export function readCredentialPair(variables: object, names: Credentials): FoundCredentials | undefined {
   const url = readVariable(variables, names.url);
   const token = readVariable(variables, names.token);
   if (url && token) return { url, token, names };
   if (!url && !token) return undefined;
-  const [setName, missingName] = url ? [names.url, names.token] : [names.token, names.url];
-  throw invalid(`${setName} is set, but ${missingName} is not. Set both.`);
+  const [presentVariable, missingVariable] = url ? [names.url, names.token] : [names.token, names.url];
+  throw invalid(`${presentVariable} is set, but ${missingVariable} is not. Set both.`);
 }
 
 export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";

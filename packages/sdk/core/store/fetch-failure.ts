@@ -37,15 +37,19 @@ const UNREACHABLE_CODE_PATTERN =
   /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
 /** Quotes the error and sets it as `cause`, unless it contains a request secret. */
-export function networkFailure(error: unknown, request: Sent): TryFailure {
-  const cause = isError(error) && !containsSecret(error, request) ? error : undefined;
+export function networkFailure(error: unknown, sensitiveParts: Sent): TryFailure {
+  const cause = isError(error) && !containsSecret(error, sensitiveParts) ? error : undefined;
   // The code cannot contain a secret, so it is always shown.
-  const code = findCode((error as Error | undefined)?.cause);
+  const code = getErrorCode((error as Error | undefined)?.cause);
   const advice =
     UNREACHABLE_CODE_PATTERN.test(code) && ignoresProxy()
       ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1"
       : "";
-  const text = connectionFailedMessage(code, cause, [request.token, request.body, request.url ?? ""]);
+  const text = connectionFailedMessage(code, cause, [
+    sensitiveParts.token,
+    sensitiveParts.body,
+    sensitiveParts.url ?? "",
+  ]);
   return { retry: "network", text: text + advice, cause };
 }
 
@@ -54,24 +58,26 @@ export function connectionFailedMessage(
   error: Error | undefined,
   sentValues: readonly string[],
 ): string {
-  const hasCode = /^[A-Z_]+$/.test(code);
+  const hasErrorCode = /^[A-Z_]+$/.test(code);
   // Node's message is just "fetch failed". The details are in `cause`, which often repeats the code.
   const explanations = [error, error?.cause as Error | undefined]
-    .filter((candidate) => candidate?.message !== "fetch failed")
-    .map((candidate) => safeErrorMessage(candidate?.message, sentValues))
-    .filter((explanation) => explanation && !(hasCode && explanation.includes(code)));
-  return withExplanation(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
+    .filter((errorOrCause) => errorOrCause?.message !== "fetch failed")
+    .map((errorOrCause) => safeErrorMessage(errorOrCause?.message, sentValues))
+    .filter((explanation) => explanation && !(hasErrorCode && explanation.includes(code)));
+  return withExplanation(`the connection failed${hasErrorCode ? ` (${code})` : ""}`, explanations.join(": "));
 }
 
 export function containsSecret(error: unknown, { token, body }: Sent): boolean {
   const secrets = body.split(/[^\w-]+/).filter(isSecret);
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
-  return containsDeep(error, secrets);
+  return containsSecretDeep(error, secrets);
 }
 
 function ignoresProxy(): boolean {
-  const isSet = (name: string) => readVariable(processEnv(), name) !== "";
-  return (isSet("HTTPS_PROXY") || isSet("https_proxy")) && !isSet("NODE_USE_ENV_PROXY");
+  const isVariableSet = (name: string) => readVariable(processEnv(), name) !== "";
+  return (
+    (isVariableSet("HTTPS_PROXY") || isVariableSet("https_proxy")) && !isVariableSet("NODE_USE_ENV_PROXY")
+  );
 }
 
 /** Avoids `instanceof` because in Jest, `fetch` errors aren't instances of the test's `Error`. */
@@ -79,7 +85,7 @@ function isError(error: unknown): error is Error {
   return typeof (error as Error | undefined)?.stack === "string";
 }
 
-function findCode(error: unknown): string {
+function getErrorCode(error: unknown): string {
   const { code } = (error ?? {}) as { code?: unknown };
   return typeof code === "string" ? code : "";
 }
@@ -92,7 +98,7 @@ export function isNetworkError(error: Error): boolean {
   if (name === "TypeError") return !BUG_MESSAGE_PATTERN.test(message);
   return (
     NETWORK_MESSAGE_PATTERN.test(`${name} ${message}`) ||
-    [error, cause].some((candidate) => SYSTEM_CODE_PATTERN.test(findCode(candidate)))
+    [error, cause].some((errorOrCause) => SYSTEM_CODE_PATTERN.test(getErrorCode(errorOrCause)))
   );
 }
 
@@ -107,14 +113,20 @@ function isSecret(word: string): boolean {
 /** An error with more parts than this, such as one that references a socket, is assumed to contain a secret. */
 const MAX_INSPECTED_VALUES = 500;
 
-function containsDeep(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
+function containsSecretDeep(
+  value: unknown,
+  secrets: readonly string[],
+  visitedObjects = new Set<unknown>(),
+): boolean {
   if (typeof value === "string") return secrets.some((secret) => value.includes(secret));
-  if (typeof value !== "object" || value === null || seen.has(value)) return false;
-  seen.add(value);
-  const parts: unknown[] = [(value as Error).message];
-  for (const name of Object.getOwnPropertyNames(value)) parts.push((value as Record<string, unknown>)[name]);
-  if (value instanceof Headers) parts.push(...value.values());
+  if (typeof value !== "object" || value === null || visitedObjects.has(value)) return false;
+  visitedObjects.add(value);
+  const nestedValues: unknown[] = [(value as Error).message];
+  for (const name of Object.getOwnPropertyNames(value))
+    nestedValues.push((value as Record<string, unknown>)[name]);
+  if (value instanceof Headers) nestedValues.push(...value.values());
   return (
-    seen.size + parts.length > MAX_INSPECTED_VALUES || parts.some((part) => containsDeep(part, secrets, seen))
+    visitedObjects.size + nestedValues.length > MAX_INSPECTED_VALUES ||
+    nestedValues.some((nestedValue) => containsSecretDeep(nestedValue, secrets, visitedObjects))
   );
 }

@@ -12,7 +12,7 @@ import type { Store } from "./store.ts";
 export interface Namespace {
   current(): string;
   /** Creates a namespaced object, such as a command set, whose members always use the current namespace. */
-  bind<T extends object>(create: (namespace: string) => T): T;
+  bind<T extends object>(createForNamespace: (namespace: string) => T): T;
 }
 
 /**
@@ -20,8 +20,12 @@ export interface Namespace {
  *
  * @throws HoldfastError `invalid-argument` for an invalid namespace.
  */
-export function chooseNamespace(apiName: string, store: Store, input: string | undefined): Namespace {
-  if (input !== undefined) return fixedNamespace(input);
+export function chooseNamespace(
+  apiName: string,
+  store: Store,
+  namespaceOption: string | undefined,
+): Namespace {
+  if (namespaceOption !== undefined) return fixedNamespace(namespaceOption);
   if (store.defaultNamespace) return dynamicNamespace(store.defaultNamespace);
   warnIfVariableIgnored(apiName);
   return fixedNamespace(DEFAULT_NAMESPACE);
@@ -29,22 +33,22 @@ export function chooseNamespace(apiName: string, store: Store, input: string | u
 
 function fixedNamespace(namespace: string): Namespace {
   checkNamespace(namespace);
-  return { current: () => namespace, bind: (create) => create(namespace) };
+  return { current: () => namespace, bind: (createForNamespace) => createForNamespace(namespace) };
 }
 
 function dynamicNamespace(current: () => string): Namespace {
   return {
     current,
-    bind(create) {
+    bind(createForNamespace) {
       let namespace = current();
-      let instance = create(namespace);
-      return new Proxy(instance, {
-        get(_target, member) {
+      let namespacedObject = createForNamespace(namespace);
+      return new Proxy(namespacedObject, {
+        get(_target, propertyKey) {
           if (current() !== namespace) {
             namespace = current();
-            instance = create(namespace);
+            namespacedObject = createForNamespace(namespace);
           }
-          return Reflect.get(instance, member);
+          return Reflect.get(namespacedObject, propertyKey);
         },
       });
     },
@@ -58,10 +62,10 @@ function dynamicNamespace(current: () => string): Namespace {
 function warnIfVariableIgnored(apiName: string): void {
   // Skip the check in Workers. It reads `process`, and loading that uses most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;
-  const variable = readNamespaceVariable(processEnv());
-  if (variable === "" || variable === DEFAULT_NAMESPACE) return;
-  const isClass = /^[A-Z]/.test(apiName);
-  const advice = isClass
+  const envNamespace = readNamespaceVariable(processEnv());
+  if (envNamespace === "" || envNamespace === DEFAULT_NAMESPACE) return;
+  const isClassName = /^[A-Z]/.test(apiName);
+  const advice = isClassName
     ? `pass ${apiName} a createLocks({ store, namespace }) client`
     : "pass the namespace option";
   warnOnce(

@@ -35,13 +35,13 @@ const STORE_FUNCTION_EXAMPLES: Readonly<Record<string, string>> = {
 };
 
 function durableObjectAdvice(apiName: string): string {
-  const example = STORE_FUNCTION_EXAMPLES[apiName];
-  const exampleHint = example ? `, using a function: { store: ${example} }` : "";
+  const storeExample = STORE_FUNCTION_EXAMPLES[apiName];
+  const exampleHint = storeExample ? `, using a function: { store: ${storeExample} }` : "";
   return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${exampleHint}.`;
 }
 
-export function notConfiguredError(problem: string): HoldfastError {
-  return invalid(`${problem} ${SETUP_ADVICE[detectPlatform()]}`);
+export function notConfiguredError(problemDescription: string): HoldfastError {
+  return invalid(`${problemDescription} ${SETUP_ADVICE[detectPlatform()]}`);
 }
 
 /**
@@ -76,14 +76,14 @@ function hasDurableObjectBinding(env: { readonly HOLDFAST?: unknown } | undefine
 
 /** Explains how to use an environment variable that the user may have expected Holdfast to read. */
 function describeUnusedVariable(variables: object): string | undefined {
-  const names = variableNames(variables);
-  const urlVariables = names.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
+  const envNames = variableNames(variables);
+  const urlVariables = envNames.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
   const restVariable =
-    names.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name)) ??
+    envNames.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name)) ??
     urlVariables.find((name) => isHttpUrl(readVariable(variables, name)));
   if (restVariable === "UPSTASH_REDIS_URL") return `To use ${restVariable}, also set UPSTASH_REDIS_TOKEN.`;
   if (restVariable) return `To use ${restVariable}, pass restStore({ url, token }) as the store option.`;
-  if (names.includes("HOLDFAST_URL"))
+  if (envNames.includes("HOLDFAST_URL"))
     return "To use the lock service at HOLDFAST_URL, call createClient from holdfast/client.";
   const [tcpVariable] = urlVariables;
   // Workers don't keep connections between requests, so a TCP client wouldn't help.

@@ -8,17 +8,17 @@ export type CommandReply = { readonly result: Reply } | { readonly error: string
  * Whether a reply is Redis's `QUEUED`. A proxy that pools connections can put a command into another client's open
  * transaction. The command then usually runs, but its real reply is lost.
  */
-export function isQueued(reply: object | undefined): boolean {
+export function isQueuedReply(reply: object | undefined): boolean {
   return (reply as { result?: unknown } | undefined)?.result === "QUEUED";
 }
 
-export type Replies = readonly [reply: CommandReply, next?: CommandReply | undefined];
+export type ReplyPair = readonly [reply: CommandReply, nextCommand?: CommandReply | undefined];
 
 /** Returns the follow-up command to send on the same connection, given the attempt's time limit. */
 export type NextCommand = (limitMs: number) => readonly string[];
 
-/** Sends a command, immediately followed by `next`. Rejects if there's no response. */
-export type SendCommand = (command: readonly string[], next?: NextCommand) => Promise<Replies>;
+/** Sends a command, immediately followed by `nextCommand`. Rejects if there's no response. */
+export type SendCommand = (command: readonly string[], nextCommand?: NextCommand) => Promise<ReplyPair>;
 
 /** The outcome of a command: the server's reply, or why there wasn't one. */
 export type SendOutcome = CommandReply | TryFailure;

@@ -22,16 +22,16 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
     accept: "text/event-stream",
     "content-type": "application/json",
   };
-  const currentStreams = perRequest(() => new Set<AbortSignal>());
+  const getOpenStreams = perRequest(() => new Set<AbortSignal>());
   return async (channel, { ready, heard: onMessage }, signal) => {
-    const streams = currentStreams();
-    if (streams.size >= MAX_STREAMS) return;
-    streams.add(signal);
+    const openStreams = getOpenStreams();
+    if (openStreams.size >= MAX_STREAMS) return;
+    openStreams.add(signal);
     try {
       const response = await fetch(joinUrl(url, `subscribe/${channel}`), postRequest(headers, "[]", signal));
-      const prefix = `message,${channel},`;
+      const messagePrefix = `message,${channel},`;
       const onData = (data: string) => {
-        if (data.startsWith(prefix)) onMessage(data.slice(prefix.length));
+        if (data.startsWith(messagePrefix)) onMessage(data.slice(messagePrefix.length));
         else if (data.startsWith(`subscribe,${channel},`)) ready();
       };
       if (response.ok && response.body) await readEventStream(response.body, onData, signal);
@@ -39,7 +39,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
         ? NoStreamsError
         : undefined;
     } finally {
-      streams.delete(signal);
+      openStreams.delete(signal);
     }
   };
 }
@@ -62,14 +62,16 @@ async function lacksStreamSupport(response: Response): Promise<boolean> {
  * @returns undefined if the JSON doesn't match the protocol.
  */
 export function restReplies(json: unknown, count: number): readonly CommandReply[] | undefined {
-  const rows: readonly unknown[] = count > 1 && Array.isArray(json) ? json : [json];
-  const replies = rows.flatMap((row) => decodeRow(row) ?? []);
-  const [first] = replies;
-  return replies.length === count || (rows.length === 1 && first && "error" in first) ? replies : undefined;
+  const rawReplies: readonly unknown[] = count > 1 && Array.isArray(json) ? json : [json];
+  const replies = rawReplies.flatMap((rawReply) => decodeRestReply(rawReply) ?? []);
+  const [firstReply] = replies;
+  return replies.length === count || (rawReplies.length === 1 && firstReply && "error" in firstReply)
+    ? replies
+    : undefined;
 }
 
-function decodeRow(row: unknown): CommandReply | undefined {
-  const { error, result } = (row ?? {}) as { error?: unknown; result?: Reply };
+function decodeRestReply(rawReply: unknown): CommandReply | undefined {
+  const { error, result } = (rawReply ?? {}) as { error?: unknown; result?: Reply };
   if (typeof error === "string") return { error };
   return result === undefined ? undefined : { result };
 }
@@ -99,7 +101,7 @@ export function readEventStream(
  */
 export async function readLines(
   body: ReadableStream<Uint8Array>,
-  maxLength: number,
+  maxLineLength: number,
   onLines: (lines: readonly string[]) => void,
   signal: AbortSignal,
 ): Promise<void> {
@@ -114,7 +116,7 @@ export async function readLines(
     if (done) return;
     const lines = (partialLine + decoder.decode(value, { stream: true })).split(/\r?\n/);
     partialLine = lines.pop() ?? "";
-    if (partialLine.length > maxLength) throw new Error("an event is too long");
+    if (partialLine.length > maxLineLength) throw new Error("an event is too long");
     onLines(lines);
   }
 }

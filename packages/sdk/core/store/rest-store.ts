@@ -2,7 +2,7 @@ import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import { processEnv } from "../platform.ts";
 import { checkKnown } from "../validate.ts";
-import { cloudflareError, isOutageStatus } from "./cloudflare-error.ts";
+import { describeCloudflareError, isOutageStatus } from "./cloudflare-error.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
@@ -16,10 +16,10 @@ import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./http-request.ts";
 import { noDatabaseError, notConfiguredError } from "./not-configured.ts";
-import { withExplanation, withoutToken } from "./redact.ts";
+import { redactToken, withExplanation } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
-import { isQuotaError, isStoppedError, safeServerMessage } from "./server-error.ts";
+import { isDatabaseStoppedError, isQuotaError, safeServerMessage } from "./server-error.ts";
 import { traitsOf } from "./server-traits.ts";
 import type { Store } from "./store.ts";
 
@@ -63,25 +63,28 @@ const KNOWN_OPTIONS = ["url", "token", "env", "fetch", "timeoutMs", "retry", "ac
 
 /** Like `restStore`, for a client's default store. `apiName` is the public function that was called. */
 export function createRestStore(apiName: string, options: RestStoreOptions): Store {
-  const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN_OPTIONS, "restStore option");
+  const { url, token, env, fetch, ...timingOptions } = checkKnown(options, KNOWN_OPTIONS, "restStore option");
   if (fetch !== undefined && typeof fetch !== "function")
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
     throw invalid(`${apiName}: env must be an object, such as a Worker's env.`);
-  const timing = parseStoreTiming("restStore", rest);
+  const timing = parseStoreTiming("restStore", timingOptions);
 
   // Use the environment only if `url` and `token` are both omitted. If one was passed but is empty, falling back could
   // connect to a different database than the caller intended.
   if (!("url" in options || "token" in options)) return storeFromEnv(apiName, env, fetch, timing);
 
   if (env !== undefined) throw invalid("restStore: don't combine env with url or token.");
-  const input = { url: trimOption("url", url), token: trimOption("token", token) };
-  const href = input.url && checkUrl(input.url, UPSTASH_VARIABLES.url);
-  const bearer = checkToken(input.token, UPSTASH_VARIABLES.token);
-  if (href && bearer) return { ...createEndpointStore(href, bearer, fetch, timing), reportsRetries: true };
-  const missing = href ? "token" : "url";
+  const trimmedCredentials = { url: trimOption("url", url), token: trimOption("token", token) };
+  const href = trimmedCredentials.url && checkUrl(trimmedCredentials.url, UPSTASH_VARIABLES.url);
+  const bearerToken = checkToken(trimmedCredentials.token, UPSTASH_VARIABLES.token);
+  if (href && bearerToken)
+    return { ...createEndpointStore(href, bearerToken, fetch, timing), reportsRetries: true };
+  const missingOption = href ? "token" : "url";
   return deferredStore(() => {
-    throw notConfiguredError(`restStore: ${missing} is missing; is ${UPSTASH_VARIABLES[missing]} set here?`);
+    throw notConfiguredError(
+      `restStore: ${missingOption} is missing; is ${UPSTASH_VARIABLES[missingOption]} set here?`,
+    );
   });
 }
 
@@ -95,17 +98,17 @@ function storeFromEnv(
   fetch: typeof globalThis.fetch | undefined,
   timing: ParsedTiming,
 ): Store {
-  const variables = () => env ?? processEnv();
+  const getEnv = () => env ?? processEnv();
   let namespace: string | undefined;
   const store = deferredStore(() => {
-    const credentials = findDatabase(variables());
+    const credentials = findDatabase(getEnv());
     if (!credentials) throw noDatabaseError(apiName, env);
     const url = checkUrl(credentials.url, credentials.names.url);
     const token = checkToken(credentials.token, credentials.names.token);
-    namespace = readNamespace(variables());
+    namespace = readNamespace(getEnv());
     return createEndpointStore(url, token, fetch, timing);
   });
-  return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(variables()) };
+  return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(getEnv()) };
 }
 
 function trimOption(name: string, value: unknown): string {
@@ -131,14 +134,14 @@ function createEndpointStore(
   };
   const transport: Transport = {
     async send(commands, signal) {
-      const [firstCommand, ...others] = commands;
-      const pipelined = others.length > 0;
+      const [firstCommand, ...otherCommands] = commands;
+      const isPipelined = otherCommands.length > 0;
       const request = postRequest(
         { ...headers },
-        JSON.stringify(pipelined ? commands : firstCommand),
+        JSON.stringify(isPipelined ? commands : firstCommand),
         signal(),
       );
-      const response = await fetchText(fetch, pipelined ? joinUrl(url, "pipeline") : url, request);
+      const response = await fetchText(fetch, isPipelined ? joinUrl(url, "pipeline") : url, request);
       if ("retry" in response) return [response];
       headers["upstash-sync-token"] =
         response.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
@@ -166,39 +169,42 @@ function decodeResponse(
   token: string,
   hasPath: boolean,
 ): readonly SendOutcome[] {
-  const decoded = restReplies(parseJson(text), commands.length);
-  const replies = decoded && withoutToken(decoded, token);
-  const [first] = replies ?? [];
-  const errorLine = first && "error" in first ? first.error : "";
+  const decodedReplies = restReplies(parseJson(text), commands.length);
+  const replies = decodedReplies && redactToken(decodedReplies, token);
+  const [firstReply] = replies ?? [];
+  const errorLine = firstReply && "error" in firstReply ? firstReply.error : "";
   if (replies && errorLine && isQuotaError(errorLine)) return replies;
-  const isStopped = isStoppedError(errorLine);
+  const isDatabaseStopped = isDatabaseStoppedError(errorLine);
   // Quote the body only if it's a REST protocol error. Any other body could be a proxy page that echoes the request.
-  const shouldQuote = isStopped || (errorLine !== "" && status < 500);
-  const cloudflareMessage = replies ? "" : cloudflareError(text);
-  const describe = () =>
+  const shouldQuoteError = isDatabaseStopped || (errorLine !== "" && status < 500);
+  const cloudflareMessage = replies ? "" : describeCloudflareError(text);
+  const describeResponse = () =>
     withExplanation(
-      `HTTP ${status}${shouldQuote ? ` (${safeServerMessage(errorLine, [token, ...commands.flat()])})` : ""}`,
+      `HTTP ${status}${shouldQuoteError ? ` (${safeServerMessage(errorLine, [token, ...commands.flat()])})` : ""}`,
       cloudflareMessage,
     );
-  if (status === 429 || status >= 500 || isStopped)
+  if (status === 429 || status >= 500 || isDatabaseStopped)
     return [
       {
         retry: "status",
-        text: describe(),
-        isOutage: isStopped || isOutageStatus(status),
+        text: describeResponse(),
+        isOutage: isDatabaseStopped || isOutageStatus(status),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
-  if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
+  if (status === 413) return [{ error: `ERR max request size exceeded: ${describeResponse()}` }];
   if (status === 401 || status === 403)
-    throw new HoldfastError("unauthorized", `the store returned ${describe()}: check the REST token.`);
+    throw new HoldfastError(
+      "unauthorized",
+      `the store returned ${describeResponse()}: check the REST token.`,
+    );
 
   if (hasPath && PATH_AS_COMMAND_ERROR.test(errorLine))
     throw new HoldfastError(
       "refused",
       "the store takes the path of the URL for a command: remove everything after the host.",
     );
-  if (replies && first && (status === 200 || "error" in first)) return replies;
+  if (replies && firstReply && (status === 200 || "error" in firstReply)) return replies;
   if (status === 200)
     return [{ retry: "network", text: "the response wasn't a valid Redis REST reply", isOutage: false }];
   throw new HoldfastError(

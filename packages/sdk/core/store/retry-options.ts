@@ -1,10 +1,10 @@
-import { MAX_TIMER_MS, tryTimeoutMs } from "../clock.ts";
+import { MAX_TIMER_MS, requestTimeoutMs } from "../clock.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate.ts";
 import { LAST_TRY_RESERVE_MS, type RetrySchedule } from "./retry-schedule.ts";
 import type { RunOptions } from "./store.ts";
 
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
-const MIN_REPLY_MS = 5000;
+const MIN_RETRY_WINDOW_MS = 5000;
 
 /** How a store retries after a missing response, HTTP 429 or 5xx, or a temporary rejection. */
 export interface RetryPolicy {
@@ -20,7 +20,7 @@ export interface RetryPolicy {
   readonly maxDelayMs?: number;
 }
 
-export const DEFAULT_POLICY: Required<RetryPolicy> = { retries: 3, minDelayMs: 50, maxDelayMs: 1000 };
+export const DEFAULT_RETRY_POLICY: Required<RetryPolicy> = { retries: 3, minDelayMs: 50, maxDelayMs: 1000 };
 
 /**
  * Validates a retry policy and applies its defaults.
@@ -29,9 +29,9 @@ export const DEFAULT_POLICY: Required<RetryPolicy> = { retries: 3, minDelayMs: 5
  */
 export function parseRetryPolicy(policy: RetryPolicy = {}): Required<RetryPolicy> {
   const {
-    retries = DEFAULT_POLICY.retries,
-    minDelayMs = DEFAULT_POLICY.minDelayMs,
-    maxDelayMs = DEFAULT_POLICY.maxDelayMs,
+    retries = DEFAULT_RETRY_POLICY.retries,
+    minDelayMs = DEFAULT_RETRY_POLICY.minDelayMs,
+    maxDelayMs = DEFAULT_RETRY_POLICY.maxDelayMs,
   } = checkKnown(policy, ["retries", "minDelayMs", "maxDelayMs"], "retry option");
   return {
     retries: checkWhole("retry.retries", retries, 0, 1000),
@@ -51,9 +51,9 @@ export function createRetrySchedule(
 ): RetrySchedule {
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs, attemptMs: firstTryMs = timeoutMs } = options;
   const canRetry = policy.retries > 0;
-  const retryWindowMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_REPLY_MS, timeoutMs);
-  const hasLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_RESERVE_MS;
-  const lastTryMs = hasLastTry ? LAST_TRY_RESERVE_MS : 0;
+  const retryWindowMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_RETRY_WINDOW_MS, timeoutMs);
+  const reservesLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_RESERVE_MS;
+  const lastTryMs = reservesLastTry ? LAST_TRY_RESERVE_MS : 0;
   return {
     retries: policy.retries,
     minDelayMs: policy.minDelayMs,
@@ -61,23 +61,23 @@ export function createRetrySchedule(
     deadlineMs: Math.min(retryWindowMs + lastTryMs, budgetMs),
     lastTryMs,
     // Leave time to retry a lost request.
-    firstTryMs: canRetry ? Math.min(firstTryMs, tryTimeoutMs(retryWindowMs)) : firstTryMs,
+    firstTryMs: canRetry ? Math.min(firstTryMs, requestTimeoutMs(retryWindowMs)) : firstTryMs,
     maxTryMs: timeoutMs,
     spread: options.spread,
   };
 }
 
 /** How long to keep retrying this failure, even beyond the policy's retry count. */
-export function waitsUntilMs(
+export function callerWaitLimitMs(
   { retries, maxTryMs, spread }: RetrySchedule,
   { patienceMs }: RunOptions,
   failure: { readonly retry: string; readonly otherwise?: unknown },
 ): number {
   if (retries === 0) return 0;
-  const spreadMs = spread?.overMs ?? 0;
+  const retrySpreadMs = spread?.overMs ?? 0;
   // A server reporting a failover will be back soon, so retry even if the call has no wait time.
-  if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, spreadMs);
+  if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, retrySpreadMs);
   // If `otherwise` is set, the server replied with an error. "busy" was handled above, so this is a script error rather
   // than an outage, and waiting won't fix it.
-  return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, spreadMs);
+  return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, retrySpreadMs);
 }

@@ -31,17 +31,17 @@ export interface RetrySchedule extends BackoffRange {
 }
 
 /** Reserves time for a final attempt without extending the deadline. */
-export function withLastTry(schedule: RetrySchedule): RetrySchedule {
-  const hasRoom = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_RESERVE_MS;
-  return hasRoom ? { ...schedule, lastTryMs: LAST_TRY_RESERVE_MS } : schedule;
+export function reserveLastTry(schedule: RetrySchedule): RetrySchedule {
+  const hasTimeForLastTry = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_RESERVE_MS;
+  return hasTimeForLastTry ? { ...schedule, lastTryMs: LAST_TRY_RESERVE_MS } : schedule;
 }
 
-/** Timeout for an attempt sent at `atMs`. It grows with each attempt to accommodate slow servers. */
-export function attemptTimeoutMs(schedule: RetrySchedule, attempt: number, atMs: number): number {
+/** Timeout for an attempt sent at `sentAtMs`. It grows with each attempt to accommodate slow servers. */
+export function attemptTimeoutMs(schedule: RetrySchedule, attempt: number, sentAtMs: number): number {
   const { deadlineMs, lastTryMs, firstTryMs, maxTryMs } = schedule;
   const lastTryAtMs = deadlineMs - lastTryMs;
-  const endMs = atMs < lastTryAtMs ? lastTryAtMs : deadlineMs;
-  return Math.min(firstTryMs * 2 ** (attempt - 1), maxTryMs, endMs - atMs);
+  const attemptEndMs = sentAtMs < lastTryAtMs ? lastTryAtMs : deadlineMs;
+  return Math.min(firstTryMs * 2 ** (attempt - 1), maxTryMs, attemptEndMs - sentAtMs);
 }
 
 export interface FailedTry {
@@ -50,30 +50,30 @@ export interface FailedTry {
   readonly sentAtMs: number;
   readonly failedAtMs: number;
   /** The caller waits until this time for this kind of failure to clear. */
-  readonly waitsUntilMs: number;
+  readonly callerWaitLimitMs: number;
   /** The delay requested by the server, or 0. */
   readonly retryAfterMs: number;
 }
 
-/** Delay before the next attempt, or `undefined` to stop retrying. `random` is between 0 and 1. */
+/** Delay before the next attempt, or `undefined` to stop retrying. `jitterFraction` is between 0 and 1. */
 export function retryDelayMs(
   schedule: RetrySchedule,
   failedTry: FailedTry,
-  random: number,
+  jitterFraction: number,
 ): number | undefined {
-  const { attempt, sentAtMs, failedAtMs, waitsUntilMs, retryAfterMs } = failedTry;
-  const hasRetries = attempt <= schedule.retries;
-  const isCallerWaiting = (retryAfterMs > 0 ? failedAtMs + retryAfterMs : sentAtMs) < waitsUntilMs;
-  if (!hasRetries && !isCallerWaiting) return undefined;
+  const { attempt, sentAtMs, failedAtMs, callerWaitLimitMs, retryAfterMs } = failedTry;
+  const hasRetriesLeft = attempt <= schedule.retries;
+  const isCallerWaiting = (retryAfterMs > 0 ? failedAtMs + retryAfterMs : sentAtMs) < callerWaitLimitMs;
+  if (!hasRetriesLeft && !isCallerWaiting) return undefined;
 
-  const defaultMs = Math.max(
-    jitteredDelayMs(attempt, schedule, random),
-    hasRetries ? 0 : MIN_RETRY_DELAY_MS,
+  const defaultDelayMs = Math.max(
+    jitteredDelayMs(attempt, schedule, jitterFraction),
+    hasRetriesLeft ? 0 : MIN_RETRY_DELAY_MS,
     isCallerWaiting ? spreadDelayMs(schedule, failedTry) : 0,
   );
-  const lastTryAtMs = Math.min(waitsUntilMs, schedule.deadlineMs - schedule.lastTryMs);
-  const delayCapMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : defaultMs;
-  const delayMs = Math.max(Math.min(defaultMs, delayCapMs), retryAfterMs);
+  const lastTryAtMs = Math.min(callerWaitLimitMs, schedule.deadlineMs - schedule.lastTryMs);
+  const delayCapMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : defaultDelayMs;
+  const delayMs = Math.max(Math.min(defaultDelayMs, delayCapMs), retryAfterMs);
   return failedAtMs + delayMs < schedule.deadlineMs && delayMs <= maxAllowedDelayMs(schedule)
     ? delayMs
     : undefined;
@@ -82,9 +82,9 @@ export function retryDelayMs(
 /** Retry delays grow geometrically over `spread.overMs`, so a brief fault still causes only a brief delay. */
 function spreadDelayMs({ spread }: RetrySchedule, { attempt, sentAtMs, failedAtMs }: FailedTry): number {
   if (!spread || attempt >= spread.tries) return 0;
-  const fromMs = Math.max(sentAtMs, 1);
-  const factor = (spread.overMs / fromMs) ** (1 / (spread.tries - attempt));
-  return Math.ceil(fromMs * factor - failedAtMs);
+  const baseMs = Math.max(sentAtMs, 1);
+  const growthFactor = (spread.overMs / baseMs) ** (1 / (spread.tries - attempt));
+  return Math.ceil(baseMs * growthFactor - failedAtMs);
 }
 
 /** The longest acceptable retry delay. It's finite even without a deadline, because a server could request months. */
@@ -92,11 +92,11 @@ function maxAllowedDelayMs({ deadlineMs, maxTryMs, maxDelayMs }: RetrySchedule):
   return Number.isFinite(deadlineMs) ? deadlineMs : Math.max(maxTryMs, maxDelayMs);
 }
 
-export function exponentialDelayMs(failures: number, { minDelayMs, maxDelayMs }: BackoffRange): number {
-  return Math.min(minDelayMs * 2 ** Math.min(failures - 1, 31), maxDelayMs);
+export function exponentialDelayMs(failureCount: number, { minDelayMs, maxDelayMs }: BackoffRange): number {
+  return Math.min(minDelayMs * 2 ** Math.min(failureCount - 1, 31), maxDelayMs);
 }
 
 /** "Equal jitter" (AWS Architecture Blog, 2015) prevents clients from retrying in lockstep. */
-export function jitteredDelayMs(failures: number, backoff: BackoffRange, random: number): number {
-  return exponentialDelayMs(failures, backoff) * (0.5 + random / 2);
+export function jitteredDelayMs(failureCount: number, backoff: BackoffRange, jitterFraction: number): number {
+  return exponentialDelayMs(failureCount, backoff) * (0.5 + jitterFraction / 2);
 }

@@ -2,26 +2,26 @@
 export type PendingLoads = Map<string, Promise<true>>;
 
 /** Waits for another call to finish. Returns `undefined` on timeout. */
-type WaitFor = (loader: Promise<true>) => Promise<true | undefined>;
+type WaitForLoader = (loader: Promise<true>) => Promise<true | undefined>;
 
 /**
  * Among concurrent calls that need a script, one becomes the loader and the rest wait. Otherwise each would send the
  * source, wasting a Worker's limit of 50 requests.
  */
-export class ScriptLoading {
-  readonly #loaders: PendingLoads;
+export class ScriptLoadCoordinator {
+  readonly #pendingLoads: PendingLoads;
   readonly #digest: string;
-  readonly #waitFor: WaitFor;
+  readonly #waitWithTimeout: WaitForLoader;
   /** Set once this call has become the loader. */
   #ownLoad: { readonly ended: Promise<true>; end(): void } | undefined;
   /** The loader that this call timed out waiting for. */
   #timedOutLoader: Promise<true> | undefined;
-  #hasSeenNoScript = false;
+  #hasSeenNoScriptError = false;
 
-  constructor(loaders: PendingLoads, digest: string, waitFor: WaitFor) {
-    this.#loaders = loaders;
+  constructor(pendingLoads: PendingLoads, digest: string, waitWithTimeout: WaitForLoader) {
+    this.#pendingLoads = pendingLoads;
     this.#digest = digest;
-    this.#waitFor = waitFor;
+    this.#waitWithTimeout = waitWithTimeout;
   }
 
   /** Use before the first request. */
@@ -38,8 +38,8 @@ export class ScriptLoading {
    */
   async mustSendSource(): Promise<boolean> {
     // This is the second miss, so send the source. In a cluster, the loader may have sent it to a different node.
-    if (this.#hasSeenNoScript) return true;
-    this.#hasSeenNoScript = true;
+    if (this.#hasSeenNoScriptError) return true;
+    this.#hasSeenNoScriptError = true;
     for (let loader = this.#otherLoader(); loader; loader = this.#otherLoader())
       if (await this.#waitForLoader(loader)) return false;
     this.#becomeLoader();
@@ -47,27 +47,28 @@ export class ScriptLoading {
   }
 
   end(): void {
-    if (this.#loaders.get(this.#digest) === this.#ownLoad?.ended) this.#loaders.delete(this.#digest);
+    if (this.#pendingLoads.get(this.#digest) === this.#ownLoad?.ended)
+      this.#pendingLoads.delete(this.#digest);
     this.#ownLoad?.end();
   }
 
   #otherLoader(): Promise<true> | undefined {
-    const loader = this.#loaders.get(this.#digest);
+    const loader = this.#pendingLoads.get(this.#digest);
     return loader === this.#ownLoad?.ended || loader === this.#timedOutLoader ? undefined : loader;
   }
 
   async #waitForLoader(loader: Promise<true>): Promise<boolean> {
-    if (await this.#waitFor(loader)) return true;
+    if (await this.#waitWithTimeout(loader)) return true;
     this.#timedOutLoader = loader;
     return false;
   }
 
   #becomeLoader(): void {
     let end = () => {};
-    const ended = new Promise<true>((resolve) => {
+    const loadFinished = new Promise<true>((resolve) => {
       end = () => resolve(true);
     });
-    this.#ownLoad ??= { ended, end };
-    this.#loaders.set(this.#digest, this.#ownLoad.ended);
+    this.#ownLoad ??= { ended: loadFinished, end };
+    this.#pendingLoads.set(this.#digest, this.#ownLoad.ended);
   }
 }

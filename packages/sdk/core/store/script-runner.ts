@@ -1,8 +1,8 @@
 import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
-import type { Acks } from "./acks.ts";
-import type { NextCommand, Replies } from "./replies.ts";
-import { type PendingLoads, ScriptLoading } from "./script-loading.ts";
+import type { ReplicaAcks } from "./acks.ts";
+import type { NextCommand, ReplyPair } from "./replies.ts";
+import { type PendingLoads, ScriptLoadCoordinator } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import { activeElapsedMs, excludeStall } from "./stall-time.ts";
@@ -15,18 +15,18 @@ export interface ScriptServer {
     command: readonly string[],
     options: RunOptions,
     startedAt: Instant,
-    next: NextCommand | undefined,
-  ): Promise<Replies>;
+    nextCommand: NextCommand | undefined,
+  ): Promise<ReplyPair>;
   readonly traits: ServerTraits;
-  readonly acks: Acks | undefined;
-  readonly loaders: () => PendingLoads;
+  readonly acks: ReplicaAcks | undefined;
+  readonly pendingLoads: () => PendingLoads;
 }
 
 /**
  * Matches the errors from servers that don't support {@link KEY_LOCKING}. Redis 7, Valkey, and Kvrocks report an
  * unknown flag. Older servers fail to compile the script.
  */
-export const REFUSES_KEY_LOCKING: RegExp =
+export const KEY_LOCKING_UNSUPPORTED_ERROR: RegExp =
   /unexpected flag in script shebang|unknown flag given|error compiling script/i;
 
 /** Upstash's error for a key missing from KEYS, even if it shares a hash tag with a declared key. */
@@ -44,24 +44,30 @@ export async function runScript(
 ): Promise<Reply> {
   const { clock, request, traits, acks } = server;
   const startedAt = instant(clock);
-  const loading = new ScriptLoading(server.loaders(), script.digest, async (loader) => {
+  const loadCoordinator = new ScriptLoadCoordinator(server.pendingLoads(), script.digest, async (loader) => {
     const waitStartMs = activeElapsedMs(clock, startedAt);
-    const limitMs = Math.min(
+    const loadWaitMs = Math.min(
       ((options.budgetMs ?? Number.POSITIVE_INFINITY) - waitStartMs) / 2,
       MAX_LOAD_WAIT_MS,
     );
-    const hasEnded = await raceTimeout(clock, limitMs, loader, options.signal, options.background);
-    excludeStall(clock, startedAt, waitStartMs + limitMs);
-    return hasEnded;
+    const hasLoaderFinished = await raceTimeout(
+      clock,
+      loadWaitMs,
+      loader,
+      options.signal,
+      options.background,
+    );
+    excludeStall(clock, startedAt, waitStartMs + loadWaitMs);
+    return hasLoaderFinished;
   });
-  const isLoaded = () => traits.loaded?.has(script.digest) === true;
+  const isScriptLoaded = () => traits.loaded?.has(script.digest) === true;
   try {
     const ack =
       script.acknowledged &&
       acks &&
-      (await acks.begin((command, next) => request(command, options, startedAt, next), traits));
+      (await acks.begin((command, nextCommand) => request(command, options, startedAt, nextCommand), traits));
     const sendOptions = script.isBuiltIn ? options : { ...options, mayReturnQueued: true };
-    const send = (commandName: string, digestOrSource: string) =>
+    const sendScriptCommand = (commandName: string, digestOrSource: string) =>
       request(
         [commandName, digestOrSource, String(keys.length), ...keys, ...args],
         sendOptions,
@@ -69,19 +75,25 @@ export async function runScript(
         ack?.command,
       );
 
-    const pendingLoad = isLoaded() ? undefined : loading.waitOrBecomeLoader();
+    const pendingLoad = isScriptLoaded() ? undefined : loadCoordinator.waitOrBecomeLoader();
     if (pendingLoad) await pendingLoad;
     for (;;) {
-      const wasLoaded = isLoaded();
-      const usesKeyLocking = mayLockKeys(traits, script);
-      let [reply, ackReply] = await send("EVALSHA", usesKeyLocking ? script.keyLockingDigest : script.digest);
+      const wasScriptLoaded = isScriptLoaded();
+      const usesKeyLocking = canUseKeyLocking(traits, script);
+      let [reply, ackReply] = await sendScriptCommand(
+        "EVALSHA",
+        usesKeyLocking ? script.keyLockingDigest : script.digest,
+      );
       if ("error" in reply && reply.error.includes("NOSCRIPT")) {
         // Another call loaded the script while this request was in flight.
-        if (isLoaded() && !wasLoaded) continue;
+        if (isScriptLoaded() && !wasScriptLoaded) continue;
         // If the server lost one script, it lost them all.
-        if (isLoaded()) traits.loaded?.clear();
-        if (!(await loading.mustSendSource())) continue;
-        [reply, ackReply] = await send("EVAL", usesKeyLocking ? KEY_LOCKING + script.source : script.source);
+        if (isScriptLoaded()) traits.loaded?.clear();
+        if (!(await loadCoordinator.mustSendSource())) continue;
+        [reply, ackReply] = await sendScriptCommand(
+          "EVAL",
+          usesKeyLocking ? KEY_LOCKING + script.source : script.source,
+        );
       }
       if (!("error" in reply)) {
         traits.loaded ??= new Set();
@@ -99,18 +111,18 @@ export async function runScript(
   } catch (error) {
     throw recaptureStack(error, options);
   } finally {
-    loading.end();
+    loadCoordinator.end();
   }
 }
 
-function mayLockKeys(traits: ServerTraits, script: Script): boolean {
+function canUseKeyLocking(traits: ServerTraits, script: Script): boolean {
   return !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
 }
 
 /** Returns true if `error` means that the server rejected key locking. */
 function recordKeyLockingRejection(traits: ServerTraits, script: Script, error: string): boolean {
   if (UNDECLARED_KEY_ERROR.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
-  else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;
+  else if (KEY_LOCKING_UNSUPPORTED_ERROR.test(error)) traits.refusesKeyLocking = true;
   else return false;
   return true;
 }

@@ -7,7 +7,7 @@ import {
   UnacknowledgedError,
 } from "../errors.ts";
 import { redact } from "./redact.ts";
-import { isQueued, type Replies, type SendOutcome } from "./replies.ts";
+import { isQueuedReply, type ReplyPair, type SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
 interface ErrorRule {
@@ -143,42 +143,44 @@ const ERROR_RULES: readonly ErrorRule[] = [
  */
 const ERROR_PREFIX_PATTERN = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
-function classify(line: string): (ErrorRule & { readonly match: string; readonly rest: string }) | undefined {
-  const unprefixed = line.replace(ERROR_PREFIX_PATTERN, "");
+function classifyServerError(
+  errorLine: string,
+): (ErrorRule & { readonly match: string; readonly rest: string }) | undefined {
+  const unprefixedLine = errorLine.replace(ERROR_PREFIX_PATTERN, "");
   for (const rule of ERROR_RULES) {
-    const match = rule.pattern.exec(unprefixed);
-    if (match) return { ...rule, match: match[0], rest: unprefixed.slice(match[0].length) };
+    const match = rule.pattern.exec(unprefixedLine);
+    if (match) return { ...rule, match: match[0], rest: unprefixedLine.slice(match[0].length) };
   }
   return undefined;
 }
 
-export function findRetryReason(line: string): ErrorRule["retry"] {
-  const rule = classify(line);
+export function findRetryReason(errorLine: string): ErrorRule["retry"] {
+  const rule = classifyServerError(errorLine);
   // An unknown error may have stopped the script partway through, so retry to let it finish.
   return rule ? rule.retry : "status";
 }
 
 /** Whether an error is unrecognized and lacks the code, such as `ERR`, that Redis starts its errors with. */
-export function isProxyError(line: string): boolean {
-  return !/^[A-Z]+( |$)/.test(line) && !classify(line);
+export function isProxyError(errorLine: string): boolean {
+  return !/^[A-Z]+( |$)/.test(errorLine) && !classifyServerError(errorLine);
 }
 
-export function findRefusalReason(line: string): RefusalReason | undefined {
-  return classify(line)?.reason;
+export function findRefusalReason(errorLine: string): RefusalReason | undefined {
+  return classifyServerError(errorLine)?.reason;
 }
 
 /** Providers report an exhausted quota with various HTTP statuses. */
-export function isQuotaError(line: string): boolean {
-  return findRefusalReason(line) === "quota";
+export function isQuotaError(errorLine: string): boolean {
+  return findRefusalReason(errorLine) === "quota";
 }
 
 /** Upstash doesn't document the HTTP status of this error, and may omit its `ERR` code. */
-export function isStoppedError(line: string): boolean {
-  return classify(line)?.pattern === DATABASE_STOPPED_PATTERN;
+export function isDatabaseStoppedError(errorLine: string): boolean {
+  return classifyServerError(errorLine)?.pattern === DATABASE_STOPPED_PATTERN;
 }
 
-export function rejectsAllCommands(line: string): boolean {
-  const rule = classify(line);
+export function rejectsAllCommands(errorLine: string): boolean {
+  const rule = classifyServerError(errorLine);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
 }
 
@@ -187,27 +189,27 @@ export function rejectsAllCommands(line: string): boolean {
  * returned a retryable error but no attempts remain, that error (`otherwise`) becomes the response.
  */
 export function combineOutcomes(
-  [first, next]: readonly SendOutcome[],
+  [firstOutcome, nextOutcome]: readonly SendOutcome[],
   mayReturnQueued = false,
-): TryOutcome<Replies> {
-  if (!first) return { retry: "network", text: "there was no reply" };
-  if ((isQueued(first) && !mayReturnQueued) || isQueued(next))
+): TryOutcome<ReplyPair> {
+  if (!firstOutcome) return { retry: "network", text: "there was no reply" };
+  if ((isQueuedReply(firstOutcome) && !mayReturnQueued) || isQueuedReply(nextOutcome))
     return { retry: "network", text: "the reply was QUEUED", isOutage: false };
-  if ("retry" in first) return first;
-  const retry = "error" in first && findRetryReason(first.error);
-  if (retry) return { retry, otherwise: [first] };
-  if ("error" in first || !next) return { answer: [first] };
-  if ("retry" in next) return next;
+  if ("retry" in firstOutcome) return firstOutcome;
+  const retry = "error" in firstOutcome && findRetryReason(firstOutcome.error);
+  if (retry) return { retry, otherwise: [firstOutcome] };
+  if ("error" in firstOutcome || !nextOutcome) return { answer: [firstOutcome] };
+  if ("retry" in nextOutcome) return nextOutcome;
   // Retry only if the server is busy. The code that sent the follow-up command handles any other error from it.
-  const isBusy = "error" in next && findRetryReason(next.error) === "busy";
-  return isBusy ? { retry: "busy", otherwise: [next] } : { answer: [first, next] };
+  const isServerBusy = "error" in nextOutcome && findRetryReason(nextOutcome.error) === "busy";
+  return isServerBusy ? { retry: "busy", otherwise: [nextOutcome] } : { answer: [firstOutcome, nextOutcome] };
 }
 
 /** Names the denied command, but omits key and channel names, which may be confidential. */
-function describeMissingPermission(line: string): string {
-  const [, name, kind = "command"] =
-    /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
-  return `the token or user isn't allowed to use ${(kind === "command" && name) || `a ${kind}`}; grant full access, or use the ACL in docs/guides/stores.md`;
+function describeMissingPermission(errorLine: string): string {
+  const [, commandName, resourceKind = "command"] =
+    /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(errorLine) ?? [];
+  return `the token or user isn't allowed to use ${(resourceKind === "command" && commandName) || `a ${resourceKind}`}; grant full access, or use the ACL in docs/guides/stores.md`;
 }
 
 /** A plain word or number, excluding words that introduce a secret. */
@@ -217,15 +219,15 @@ const PLAIN_WORD_PATTERN = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)
  * Returns the start of a server error, stopping before the first word that isn't plain prose. If the error comes from a
  * proxy, the rest could contain database credentials in any format.
  */
-export function safeServerMessage(line: string, sent: readonly string[]): string {
-  const words = redact(line, sent).split(" ");
-  const end = words.findIndex((word) => !PLAIN_WORD_PATTERN.test(word));
-  return (end < 0 ? words : [...words.slice(0, end), "…"]).join(" ");
+export function safeServerMessage(errorLine: string, sentValues: readonly string[]): string {
+  const words = redact(errorLine, sentValues).split(" ");
+  const firstUnsafeIndex = words.findIndex((word) => !PLAIN_WORD_PATTERN.test(word));
+  return (firstUnsafeIndex < 0 ? words : [...words.slice(0, firstUnsafeIndex), "…"]).join(" ");
 }
 
 /** Masks URLs with credentials but keeps the details needed to debug an unknown error, such as line numbers. */
-function maskUrlCredentials(line: string): string {
-  return line.replace(/\S+/g, (word) => (word.includes("://") && word.includes("@") ? "…" : word));
+function maskUrlCredentials(errorLine: string): string {
+  return errorLine.replace(/\S+/g, (word) => (word.includes("://") && word.includes("@") ? "…" : word));
 }
 
 /**
@@ -235,10 +237,10 @@ function maskUrlCredentials(line: string): string {
  */
 export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
   const failurePrefix = `the script "${script}" failed`;
-  const rule = classify(line);
+  const rule = classifyServerError(line);
   if (!rule) {
-    const text = sent && redact(maskUrlCredentials(line.trim()), sent);
-    const detail = text ? `the server said "${text}"` : "unknown error";
+    const redactedText = sent && redact(maskUrlCredentials(line.trim()), sent);
+    const detail = redactedText ? `the server said "${redactedText}"` : "unknown error";
     return new HoldfastError(
       "unavailable",
       `${failurePrefix} (${detail}): check the database with npx holdfast doctor.`,

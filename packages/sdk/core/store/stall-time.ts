@@ -44,16 +44,16 @@ export async function wasClockBehind(
   abortedRequest: Promise<unknown>,
   background: boolean | undefined,
 ): Promise<boolean> {
-  const before = clock.now();
+  const waitStartedAt = clock.now();
   // Avoid `clock`, whose timers may be unreliable.
-  const settled = await raceTimeout(
+  const settledResults = await raceTimeout(
     systemClock,
     ABORT_WAIT_MS,
     Promise.allSettled([abortedRequest]),
     undefined,
     background,
   );
-  return settled !== undefined && clock.now() - before > ABORT_WAIT_MS / 2;
+  return settledResults !== undefined && clock.now() - waitStartedAt > ABORT_WAIT_MS / 2;
 }
 
 /** Whether this looks like a Worker's clock, where `performance.now()` equals `Date.now()`. */

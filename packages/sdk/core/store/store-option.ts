@@ -23,18 +23,18 @@ export const STORE_OPTION_NAMES: readonly string[] = ["store", "env"];
  * environment might specify an unintended database, where locks wouldn't exclude anyone.
  */
 export function chooseStore(apiName: string, options: StoreOption): Store {
-  const requirement = `${apiName} needs a store: { store: restStore({ url, token }) }`;
-  if (!isOptions(options)) throw wrongClient(requirement, options);
+  const usageMessage = `${apiName} needs a store: { store: restStore({ url, token }) }`;
+  if (!isOptionsObject(options)) throw wrongClient(usageMessage, options);
   const { store, env } = options;
   if (!("store" in options)) return createRestStore(apiName, env === undefined ? {} : { env });
-  if (typeof store?.run !== "function") throw wrongClient(requirement, store);
+  if (typeof store?.run !== "function") throw wrongClient(usageMessage, store);
   if (env !== undefined)
     throw invalid(`${apiName} takes "store" or "env", not both: "env" configures the default store.`);
   return store;
 }
 
 /** Passing a store, client, or URL instead of options is a common mistake. */
-function isOptions(value: unknown): boolean {
+function isOptionsObject(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return false;
   return !("run" in value || "url" in value || isRedisClient(value));
 }

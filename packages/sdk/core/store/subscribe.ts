@@ -29,26 +29,29 @@ export function createSubscribe(clock: Clock, timeoutMs: number, listen: Listen)
     new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason);
       const controller = new AbortController();
-      let close = () => {};
-      const closed = new Promise<void>((done) => {
-        close = done;
+      let resolveClosed = () => {};
+      const closed = new Promise<void>((resolvePromise) => {
+        resolveClosed = resolvePromise;
       });
-      const end = (outcome?: unknown) => {
-        clock.clearTimeout(timer);
-        unsubscribe();
+      const endSubscription = (outcome?: unknown) => {
+        clock.clearTimeout(subscribeTimer);
+        removeAbortListener();
         controller.abort();
-        close();
+        resolveClosed();
         const ErrorClass = outcome === NoStreamsError ? NoStreamsError : HoldfastError;
         reject(new ErrorClass("unavailable", "the lock store did not accept the subscription."));
       };
-      const timer = clock.setTimeout(end, timeoutMs);
-      const unsubscribe = onAbort(signal, end);
+      const subscribeTimer = clock.setTimeout(endSubscription, timeoutMs);
+      const removeAbortListener = onAbort(signal, endSubscription);
       const ready = () => {
-        clock.clearTimeout(timer);
+        clock.clearTimeout(subscribeTimer);
         resolve({ closed });
       };
       // Call `listen` now, not in a microtask: the signal could abort before `listen` has added its listener. The async
       // function turns a synchronous error into a rejection.
-      (async () => listen(channel, { ready, heard: onMessage }, controller.signal))().then(end, end);
+      (async () => listen(channel, { ready, heard: onMessage }, controller.signal))().then(
+        endSubscription,
+        endSubscription,
+      );
     });
 }

@@ -1,5 +1,5 @@
 import { type Clock, raceTimeout } from "../clock.ts";
-import { unitHint } from "../errors.ts";
+import { millisecondsHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { TryFailure } from "./retry.ts";
 import { isWorkerClock, wasClockBehind } from "./stall-time.ts";
@@ -9,40 +9,43 @@ import type { RunOptions } from "./store.ts";
  * Added to timeout errors in a Worker. Its clock is frozen during computation and timers start from that stale time, so
  * a timeout can fire early.
  */
-const WORKER_HINT = " (in a Worker, this can include CPU time since the last fetch)";
+const WORKER_TIMEOUT_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**
- * Runs one attempt, returning a timeout after `limitMs` even if `attempt` ignores its signal. Results that arrive after
+ * Runs one attempt, returning a timeout after `limitMs` even if `runAttempt` ignores its signal. Results that arrive after
  * the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
- * @param attempt - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
+ * @param runAttempt - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,
   limitMs: number,
   { signal, background }: RunOptions,
-  attempt: (signal: () => AbortSignal) => Promise<T>,
+  runAttempt: (signal: () => AbortSignal) => Promise<T>,
 ): Promise<T | TryFailure> {
   signal?.throwIfAborted();
   let controller: AbortController | undefined;
-  let isStopped = false;
-  const pending = attempt(() => {
+  let isAttemptAborted = false;
+  const attemptPromise = runAttempt(() => {
     controller ??= new AbortController();
-    if (isStopped) controller.abort();
+    if (isAttemptAborted) controller.abort();
     return controller.signal;
   });
   let result: T | undefined;
   try {
-    result = await raceTimeout(clock, limitMs, pending, signal, background);
+    result = await raceTimeout(clock, limitMs, attemptPromise, signal, background);
   } finally {
     if (!result) {
-      isStopped = true;
+      isAttemptAborted = true;
       controller?.abort();
     }
   }
   if (result) return result;
-  const hint = unitHint(limitMs) || (isWorkerd() ? WORKER_HINT : "");
-  const timeout: TryFailure = { retry: "timeout", text: `timed out after ${Math.round(limitMs)} ms${hint}` };
-  const isClockStale = isWorkerClock(clock) && (await wasClockBehind(clock, pending, background));
-  return isClockStale ? { ...timeout, wasClockBehind: true } : timeout;
+  const hint = millisecondsHint(limitMs) || (isWorkerd() ? WORKER_TIMEOUT_HINT : "");
+  const timeoutFailure: TryFailure = {
+    retry: "timeout",
+    text: `timed out after ${Math.round(limitMs)} ms${hint}`,
+  };
+  const isClockStale = isWorkerClock(clock) && (await wasClockBehind(clock, attemptPromise, background));
+  return isClockStale ? { ...timeoutFailure, wasClockBehind: true } : timeoutFailure;
 }

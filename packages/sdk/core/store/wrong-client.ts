@@ -6,10 +6,10 @@ import type { Store } from "./store.ts";
  * methods instead of its class, because the class may come from another copy of the client's package.
  */
 function suggestAdapter(client: unknown): string | undefined {
-  const has = (name: string) => hasFunction(client, name);
-  if (has("createBuiltinCommand")) return "ioredisStore(client) from holdfast/redis";
-  if (has("sendCommand") && has("connect")) return "nodeRedisStore(client) from holdfast/redis";
-  if (has("evalsha") && has("pipeline")) return "upstashStore(client) from holdfast/upstash";
+  const hasMethod = (name: string) => hasFunction(client, name);
+  if (hasMethod("createBuiltinCommand")) return "ioredisStore(client) from holdfast/redis";
+  if (hasMethod("sendCommand") && hasMethod("connect")) return "nodeRedisStore(client) from holdfast/redis";
+  if (hasMethod("evalsha") && hasMethod("pipeline")) return "upstashStore(client) from holdfast/upstash";
   return undefined;
 }
 
@@ -33,8 +33,8 @@ export function wrongClient(needs: string, client: unknown): HoldfastError {
   if (isOtherAdapter) return invalid(`${needs}. For this client, use ${adapter}.`);
   if (hasFunction(client, "idFromName"))
     return invalid(`${needs}. For this binding, use durableObjectStore(env.HOLDFAST) instead.`);
-  const hasCommands = ["get", "set", "eval"].some((command) => hasFunction(client, command));
-  return invalid(hasCommands ? `${needs}. ${MOCK_CLIENT_HINT}` : `${needs}.`);
+  const hasRedisCommands = ["get", "set", "eval"].some((command) => hasFunction(client, command));
+  return invalid(hasRedisCommands ? `${needs}. ${MOCK_CLIENT_HINT}` : `${needs}.`);
 }
 
 /** Mock clients can't run the lock scripts. */

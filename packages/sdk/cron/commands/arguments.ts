@@ -2,11 +2,11 @@ import type { RunDetails } from "../../runs/commands/replies.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../runs/commands/task-commands.ts";
 import { listingRetentionMs } from "../schedule/retention.ts";
 
-export type Occurrence = Extract<Task, { job: string }>;
+export type OccurrenceTask = Extract<Task, { job: string }>;
 
 /** ARGV for `begin.lua`. */
 export function beginArguments(request: BeginAsk): (string | number)[] {
-  const task = request.task as Occurrence;
+  const task = request.task as OccurrenceTask;
   return [
     request.fence,
     request.round,
@@ -18,7 +18,7 @@ export function beginArguments(request: BeginAsk): (string | number)[] {
     request.scheduledAt ?? "-",
     request.schedule ?? "",
     request.timeZone ?? "",
-    encodeDetails(task, request.host, request.metadata, null),
+    encodeRunDetails(task, request.host, request.metadata, null),
     request.fingerprint,
     request.id,
     ...[request.held, request.ends.running, request.ends.busy].map(Number),
@@ -30,7 +30,7 @@ export function beginArguments(request: BeginAsk): (string | number)[] {
 
 /** ARGV for `finish.lua`. */
 export function finishArguments(request: FinishAsk): (string | number)[] {
-  const task = request.task as Occurrence;
+  const task = request.task as OccurrenceTask;
   return [
     request.fence,
     request.round,
@@ -39,14 +39,14 @@ export function finishArguments(request: FinishAsk): (string | number)[] {
     Number(request.remembered),
     request.error ?? "",
     request.keepForMs,
-    encodeDetails(task, request.host, request.metadata, request.error),
+    encodeRunDetails(task, request.host, request.metadata, request.error),
     request.lockAtMostForMs,
     request.resultTypes ?? "",
   ];
 }
 
-function encodeDetails(
-  task: Occurrence,
+function encodeRunDetails(
+  task: OccurrenceTask,
   host: string | null,
   metadata: RunDetails["metadata"],
   error: string | null,

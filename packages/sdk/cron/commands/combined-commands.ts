@@ -1,5 +1,5 @@
 import { isCommandStore } from "../../core/commands/command-store.ts";
-import { workScripts } from "../../core/commands/piggyback.ts";
+import { createPiggybackRunner } from "../../core/commands/piggyback.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
 import { decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
@@ -35,7 +35,7 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
         nativeCommands.acquireAndBegin({ ...request, listedMs: listingRetentionMs(request) }, ...acquireArgs),
     };
   }
-  const scripts = workScripts(store, namespace, emit);
+  const scripts = createPiggybackRunner(store, namespace, emit);
   const jobList = createJobList(store, namespace);
   return {
     async acquireAndBegin(request, ...acquireArgs) {
@@ -52,8 +52,8 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
     },
     async finishAndRelease(request, lease, claim, options) {
       const keys = taskKeys(namespace, request.task);
-      const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
-      const reply = decodeFinishWithRelease(await scripts.release(work, lease, claim, options));
+      const finishScriptCall = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
+      const reply = decodeFinishWithRelease(await scripts.release(finishScriptCall, lease, claim, options));
       // Don't pass `options`. They're meant for the release, and would retry this write for the rest of the lease.
       await jobList.recordEnd(request, {});
       return reply;

@@ -3,11 +3,11 @@ import { checkNamespace } from "../../core/names.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { jobKeys, taskKeys } from "../../runs/commands/keys.ts";
 import {
+  type DecodedJob,
   decodeBegin,
   decodeFinish,
   decodeRemoveJob,
   decodeReopen,
-  type FoundJob,
   isUnlisted,
   newerFormatError,
 } from "../../runs/commands/replies.ts";
@@ -79,7 +79,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
   };
 }
 
-function toHistory({ job: _, unknown: __, ...history }: FoundJob): JobHistory {
+function toHistory({ job: _, unknown: __, ...history }: DecodedJob): JobHistory {
   return history;
 }
 
@@ -111,8 +111,14 @@ async function reopen(
   // If a run's process is killed, the run stays recorded as running until its deadline. Only the lock shows that the
   // run has ended, so read the task through `reader`, which also checks the lock.
   const [foundTask] = (await reader.tasks([task], false, options)).found;
-  const abandonedId = foundTask?.record.state === "abandoned" ? foundTask.runId : "";
+  const abandonedRunId = foundTask?.record.state === "abandoned" ? foundTask.runId : "";
   return decodeReopen(
-    await sendScript(store, reopenScript, taskKeys(namespace, task), [Number(force), abandonedId], options),
+    await sendScript(
+      store,
+      reopenScript,
+      taskKeys(namespace, task),
+      [Number(force), abandonedRunId],
+      options,
+    ),
   );
 }

@@ -1,12 +1,12 @@
 import { decodeStrings } from "../../core/commands/replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
 import { decodeName, encodeName } from "../../core/names.ts";
-import { failuresKey, listKeys } from "../../runs/commands/keys.ts";
-import type { FoundJob } from "../../runs/commands/replies.ts";
+import { failedRunsKey, jobListKeys } from "../../runs/commands/keys.ts";
+import type { DecodedJob } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { listingRetentionMs } from "../schedule/retention.ts";
-import type { Occurrence } from "./arguments.ts";
+import type { OccurrenceTask } from "./arguments.ts";
 import { createJobReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
@@ -15,12 +15,12 @@ const NAMES_PER_PAGE = 100;
 /** After a run adds its job to the job list, later runs skip that write for this long. See lib/start.lua. */
 const RELIST_INTERVAL_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
-const WRITE_TIMEOUT_MS = 2000;
-const FAILURES_TTL_MS = 86_400_000;
+const LIST_WRITE_TIMEOUT_MS = 2000;
+const FAILURE_LOG_TTL_MS = 86_400_000;
 /**
- * Fits about 200 failures. If more occur between two reads of `failuresKey`, the lock service reads all jobs instead.
+ * Fits about 200 failures. If more occur between two reads of `failedRunsKey`, the lock service reads all jobs instead.
  */
-const MAX_FAILURES_BYTES = 8000;
+const MAX_FAILURE_LOG_BYTES = 8000;
 
 export function findNewFailures(previousLog: string, currentLog: string): string[] {
   const knownLines = new Set(previousLog.split("\n"));
@@ -34,30 +34,30 @@ export function mayHaveMissedFailures(previousLog: string, currentLog: string): 
   if (latestKnownLine !== "" && currentLog.includes(latestKnownLine)) return false;
   // Treat a list over half the limit as possibly full. Only whole lines are kept, so a full list can be shorter than
   // the limit.
-  return new TextEncoder().encode(currentLog).length > MAX_FAILURES_BYTES / 2;
+  return new TextEncoder().encode(currentLog).length > MAX_FAILURE_LOG_BYTES / 2;
 }
 
 /** For jobs in a newer format, only the name is known. */
-export function jobExists(job: FoundJob): boolean {
+export function jobExists(job: DecodedJob): boolean {
   return job.unknown || job.schedule !== null || job.runs.length > 0;
 }
 
 export function createJobList(store: Store, namespace: string) {
-  const keys = listKeys(namespace);
+  const keys = jobListKeys(namespace);
   /**
    * Errors are ignored because runs don't depend on the list, read-only tokens can't write it, and the next call
    * repairs it.
    */
-  async function write(action: string, ttlMs: number, values: readonly string[], options: RunOptions) {
+  async function updateList(action: string, ttlMs: number, values: readonly string[], options: RunOptions) {
     if (values.length === 0) return [];
     return sendScript(store, updateListScript, keys, [action, ttlMs, ...values], options).then(
       decodeStrings,
       () => undefined,
     );
   }
-  async function dropExpired(names: readonly string[], options: RunOptions): Promise<void> {
+  async function dropExpiredJobs(names: readonly string[], options: RunOptions): Promise<void> {
     const foundJobs = await createJobReader(store, namespace, undefined).jobs(names, 1, options);
-    await write(
+    await updateList(
       "drop",
       0,
       foundJobs.filter((job) => !jobExists(job)).map(({ job }) => job),
@@ -65,22 +65,22 @@ export function createJobList(store: Store, namespace: string) {
     );
   }
   const readList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
-    const [scanned = "", ...names] = decodeStrings(
+    const [legacyScanCursor = "", ...names] = decodeStrings(
       await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
-    return { scanned, names };
+    return { scanned: legacyScanCursor, names };
   };
   /** @param ttlMs How long to keep the jobs listed. */
   async function add(jobs: readonly string[], ttlMs: number, options: RunOptions): Promise<void> {
-    const addOptions = { ...options, budgetMs: WRITE_TIMEOUT_MS };
-    const possiblyExpired = await write("add", ttlMs + RELIST_INTERVAL_MS, jobs, addOptions);
-    await dropExpired(possiblyExpired ?? [], addOptions).catch(() => {});
+    const addOptions = { ...options, budgetMs: LIST_WRITE_TIMEOUT_MS };
+    const possiblyExpiredJobs = await updateList("add", ttlMs + RELIST_INTERVAL_MS, jobs, addOptions);
+    await dropExpiredJobs(possiblyExpiredJobs ?? [], addOptions).catch(() => {});
   }
 
   return {
     add,
     recordStart(request: BeginAsk, options: RunOptions): Promise<void> {
-      const { job } = request.task as Occurrence;
+      const { job } = request.task as OccurrenceTask;
       return add(
         [job],
         Math.max(request.keepForMs, request.lockAtMostForMs, listingRetentionMs(request)),
@@ -90,11 +90,11 @@ export function createJobList(store: Store, namespace: string) {
     /** Errors are ignored because the failure is already stored and will be found later anyway. */
     async recordEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
       if (state !== "failed") return;
-      const { job } = task as Occurrence;
-      const args = [`${fence}.${round} ${encodeName(job)}`, FAILURES_TTL_MS, MAX_FAILURES_BYTES];
-      await sendScript(store, noteFailureScript, [failuresKey(namespace)], args, {
+      const { job } = task as OccurrenceTask;
+      const args = [`${fence}.${round} ${encodeName(job)}`, FAILURE_LOG_TTL_MS, MAX_FAILURE_LOG_BYTES];
+      await sendScript(store, noteFailureScript, [failedRunsKey(namespace)], args, {
         ...options,
-        budgetMs: WRITE_TIMEOUT_MS,
+        budgetMs: LIST_WRITE_TIMEOUT_MS,
       }).catch(() => {});
     },
     /** Returns the first `count` listed names, without a scan. */
@@ -103,8 +103,8 @@ export function createJobList(store: Store, namespace: string) {
     },
     /** Removes jobs that no longer exist. Returns the cursor of the next page, adjusted for the removed entries. */
     async remove(jobs: readonly string[], cursor: string, options: RunOptions): Promise<string> {
-      const dropped = await write("drop", 0, jobs, options);
-      return dropped && cursor.startsWith(".") ? `.${Number(cursor.slice(1)) - jobs.length}` : cursor;
+      const dropReply = await updateList("drop", 0, jobs, options);
+      return dropReply && cursor.startsWith(".") ? `.${Number(cursor.slice(1)) - jobs.length}` : cursor;
     },
     /** Returns a page of names and the next cursor, which is "0" after the last page. */
     async page(prefix: string, cursor: string, options: RunOptions) {
@@ -119,7 +119,7 @@ export function createJobList(store: Store, namespace: string) {
         names.push(...page.names);
         scanCursor = page.scanned || "0";
       }
-      const legacyPage = await scanLegacyJobs(store, namespace, readList, write, scanCursor, options);
+      const legacyPage = await scanLegacyJobs(store, namespace, readList, updateList, scanCursor, options);
       return {
         names: [...names, ...legacyPage.names.filter((name) => name.startsWith(prefix))],
         cursor: legacyPage.cursor,

@@ -1,5 +1,5 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import type { FoundJob } from "../../runs/commands/replies.ts";
+import type { DecodedJob } from "../../runs/commands/replies.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
@@ -26,17 +26,19 @@ export async function readJobs(
   names: readonly string[],
   limit: number,
   options: RunOptions,
-): Promise<FoundJob[]> {
-  const recentJobs = await reader.jobs(names, limit, options);
+): Promise<DecodedJob[]> {
+  const jobsWithRecentRuns = await reader.jobs(names, limit, options);
   // During a long run, skipped deliveries can push that run and the previous one out of the latest `limit` entries.
   // Read the full history to find them: the long run still determines the job's status, and the previous one may have
   // crashed.
-  const truncatedJobs = recentJobs.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
+  const truncatedJobs = jobsWithRecentRuns.filter(
+    ({ runs }) => runs.length === limit && !runs.some(hasRunEnded),
+  );
   const truncatedNames = truncatedJobs.map(({ job }) => job);
   const fullHistories = await reader.jobs(truncatedNames, TASK_LIMITS.runs.max, options);
-  return recentJobs.map((job) => {
+  return jobsWithRecentRuns.map((job) => {
     const allRuns = fullHistories[truncatedJobs.indexOf(job)]?.runs ?? [];
-    const requiredRuns = [allRuns.find(hasBegun), allRuns.find(hasEnded)];
+    const requiredRuns = [allRuns.find(hasRunBegun), allRuns.find(hasRunEnded)];
     const olderRuns = allRuns.filter(
       (run) => requiredRuns.includes(run) && !job.runs.some(({ id }) => id === run.id),
     );
@@ -44,10 +46,10 @@ export async function readJobs(
   });
 }
 
-function hasBegun({ state }: RunRecord): boolean {
+function hasRunBegun({ state }: RunRecord): boolean {
   return state !== "skipped";
 }
 
-function hasEnded(run: RunRecord): boolean {
-  return hasBegun(run) && run.state !== "running";
+function hasRunEnded(run: RunRecord): boolean {
+  return hasRunBegun(run) && run.state !== "running";
 }

@@ -1,6 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import { jobKeys, jobLock } from "../../runs/commands/keys.ts";
-import { decodeHistories, type FoundJob, type FoundTask } from "../../runs/commands/replies.ts";
+import { jobKeys, jobLockName } from "../../runs/commands/keys.ts";
+import { type DecodedJob, type DecodedTask, decodeHistories } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import {
@@ -16,7 +16,7 @@ const JOBS_PER_SCRIPT = 15;
 
 export interface JobReader {
   readonly tasks: ReadTasks;
-  jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
+  jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly DecodedJob[]>;
 }
 
 export function createJobReader(
@@ -24,12 +24,12 @@ export function createJobReader(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): JobReader {
-  const inBatches = createBatcher(store, namespace);
+  const readInBatches = createBatcher(store, namespace);
   const readTasks = createTaskReader(store, namespace, locks);
   return {
     tasks: readTasks,
-    async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
-      const foundJobs = await inBatches(jobs, JOBS_PER_SCRIPT, jobLock, async (batch) => {
+    async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly DecodedJob[]> {
+      const foundJobs = await readInBatches(jobs, JOBS_PER_SCRIPT, jobLockName, async (batch) => {
         const keys = batch.flatMap((job) => jobKeys(namespace, job));
         return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), batch);
       });
@@ -38,7 +38,7 @@ export function createJobReader(
       const { found: tasks } = await readTasks(runningRuns, false, options);
       const taskByRun = new Map(runningRuns.map((run, i) => [run, tasks[i] ?? null]));
       return foundJobs.map((job) => {
-        const runs = job.runs.flatMap((run) => reconcile(run, taskByRun.get(run)));
+        const runs = job.runs.flatMap((run) => reconcileRunState(run, taskByRun.get(run)));
         const successTimes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
         const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successTimes) || null;
         return { ...job, runs, lastSucceededAt };
@@ -53,7 +53,7 @@ export function createJobReader(
  *
  * @param task `undefined` if the run has ended and the history is accurate.
  */
-function reconcile(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
+function reconcileRunState(run: RunRecord, task: DecodedTask | null | undefined): RunRecord[] {
   if (task === undefined || task?.record.state === "unknown") return [run];
   // A task's record outlives all its runs. So if the record is missing or belongs to a later run, this run didn't
   // succeed.

@@ -1,6 +1,6 @@
 import { scanKeys } from "../../core/commands/list-keys.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
-import { jobPattern, parseJobKey } from "../../runs/commands/keys.ts";
+import { jobKeyPattern, parseJobKey } from "../../runs/commands/keys.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
 
 // Prerelease 1 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
@@ -12,14 +12,14 @@ const NAMES_PER_WRITE = 100;
 /** How long the progress or completion of a scan is remembered. */
 const SCAN_PROGRESS_TTL_MS = 30 * 86_400_000;
 
-type ReadList = (
+type ReadJobList = (
   prefix: string,
   offset: number,
   count: number,
   options: RunOptions,
 ) => Promise<{ readonly names: readonly string[] }>;
 
-type WriteList = (
+type UpdateJobList = (
   action: string,
   ttlMs: number,
   values: readonly string[],
@@ -30,18 +30,18 @@ type WriteList = (
 export async function scanLegacyJobs(
   store: Store,
   namespace: string,
-  readList: ReadList,
-  write: WriteList,
+  readList: ReadJobList,
+  updateList: UpdateJobList,
   startCursor: string,
   options: RunOptions,
 ): Promise<{ readonly names: readonly string[]; readonly cursor: string }> {
   const foundJobs = new Set<string>();
   let cursor = startCursor;
-  for (let scans = 0; scans < SCANS_PER_PAGE; scans++) {
+  for (let scanCount = 0; scanCount < SCANS_PER_PAGE; scanCount++) {
     const [nextCursor = "0", ...keys] = await scanKeys(
       store,
       cursor,
-      jobPattern(namespace),
+      jobKeyPattern(namespace),
       KEYS_PER_SCAN,
       options,
     );
@@ -53,9 +53,10 @@ export async function scanLegacyJobs(
     for (const name of (await readList("", 0, -1, options)).names) foundJobs.delete(name);
   const names = [...foundJobs];
   for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
-    await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
+    await updateList("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
   // Save the scan's progress, unless the whole database fit in this one page. A database that small is rescanned every
   // time, which keeps the list exact.
-  if (startCursor !== "0" || cursor !== "0") await write("scanned", SCAN_PROGRESS_TTL_MS, [cursor], options);
+  if (startCursor !== "0" || cursor !== "0")
+    await updateList("scanned", SCAN_PROGRESS_TTL_MS, [cursor], options);
   return { names, cursor };
 }

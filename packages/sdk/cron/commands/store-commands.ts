@@ -17,8 +17,8 @@ import { jobCommands } from "./job-commands.ts";
  */
 export function storeCommands(store: Store, namespace?: string, locks?: InspectsLocks): CronCommands {
   checkKeepsValues("storeCommands", store);
-  return chooseNamespace("storeCommands", store, namespace).bind((name) =>
-    createNamespacedCommands(store, name, locks),
+  return chooseNamespace("storeCommands", store, namespace).bind((currentNamespace) =>
+    createNamespacedCommands(store, currentNamespace, locks),
   );
 }
 
@@ -29,13 +29,13 @@ function createNamespacedCommands(
 ): CronCommands {
   const onceKeyCommands = keyCommands(store, namespace, locks);
   const cronJobCommands = jobCommands(store, namespace, locks);
-  const commandsFor = (tasks: readonly Task[]) =>
+  const commandsForTasks = (tasks: readonly Task[]) =>
     tasks.some((task) => "once" in task) ? onceKeyCommands : cronJobCommands;
   return {
     ...onceKeyCommands,
     ...cronJobCommands,
-    begin: async (request, options) => commandsFor([request.task]).begin(request, options),
-    finish: async (request, options) => commandsFor([request.task]).finish(request, options),
-    look: async (request, options) => commandsFor(request.tasks).look(request, options),
+    begin: async (request, options) => commandsForTasks([request.task]).begin(request, options),
+    finish: async (request, options) => commandsForTasks([request.task]).finish(request, options),
+    look: async (request, options) => commandsForTasks(request.tasks).look(request, options),
   };
 }

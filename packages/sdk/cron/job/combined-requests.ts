@@ -1,12 +1,12 @@
 import { detectCrossSlot, hasOneSlot } from "../../core/commands/slots.ts";
 import type { RunOptions } from "../../core/index.ts";
 import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined-requests.ts";
-import type { Plan } from "../../runs/attempt/plan.ts";
-import { attemptFields, type Finish } from "../../runs/attempt/record.ts";
-import { type BeganResult, unknownStateError } from "../../runs/attempt/start.ts";
-import type { ArrivalReply, CombinedJobCommands } from "../../runs/commands/combined-job-commands.ts";
+import type { TaskPlan } from "../../runs/attempt/plan.ts";
+import { attemptFields, type SendFinish } from "../../runs/attempt/record.ts";
+import { type StartSuccess, unknownStateError } from "../../runs/attempt/start.ts";
+import type { CombinedJobCommands, DeliveryStartReply } from "../../runs/commands/combined-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
-import type { Context, OwnDatabase } from "../../runs/context.ts";
+import type { OwnDatabase, RunsClientContext } from "../../runs/context.ts";
 import { isUnsupportedCommand } from "./legacy.ts";
 import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
 
@@ -15,10 +15,10 @@ import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
  * for the lock or retries, each step is still a separate request.
  */
 export function combinedRequests(
-  context: Context,
+  context: RunsClientContext,
   database: OwnDatabase,
   commands: CombinedJobCommands,
-  plan: Plan,
+  plan: TaskPlan,
 ): JobRequests {
   const fallbackRequests = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
@@ -38,38 +38,46 @@ export function combinedRequests(
   }
 
   async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
-    const request = { ...fallbackRequests.describe(isFinal), wouldQueue: plan.waits.busy };
-    const { lease, work } = await beginWithAcquire<ArrivalReply | null>(context, database, plan, {
-      retryWindow: fallbackRequests.retryOptions(),
-      send: (...acquireArgs) =>
-        commands.acquireAndBegin(request, ...acquireArgs).catch((error: unknown) => {
-          stopCombining(error);
-          return { lock: "skipped", work: null };
-        }),
-      withdrawStart: (options) => commands.withdrawStart(request, options),
-    });
-    if (!work) return fallbackRequests.arrive(isFinal);
+    const request = { ...fallbackRequests.buildRequest(isFinal), wouldQueue: plan.waits.busy };
+    const { lease, work: beginReply } = await beginWithAcquire<DeliveryStartReply | null>(
+      context,
+      database,
+      plan,
+      {
+        retryWindow: fallbackRequests.retryOptions(),
+        send: (...acquireArgs) =>
+          commands.acquireAndBegin(request, ...acquireArgs).catch((error: unknown) => {
+            stopCombining(error);
+            return { lock: "skipped", work: null };
+          }),
+        withdrawStart: (options) => commands.withdrawStart(request, options),
+      },
+    );
+    if (!beginReply) return fallbackRequests.arrive(isFinal);
     if (!lease) {
-      if (work.state === "began") throw unknownStateError();
-      return needsLock(work) ? { lease } : work;
+      if (beginReply.state === "began") throw unknownStateError();
+      return needsLock(beginReply) ? { lease } : beginReply;
     }
     // The attempt has already begun, so `send` only adds the job to the job list. That write is deferred to `send` so
     // that it happens while the lease is being renewed.
     const send = async (beginRequest: BeginAsk, options: RunOptions) => {
-      if (work.isUnlisted) await commands.listJob?.(beginRequest, options);
-      return work;
+      if (beginReply.isUnlisted) await commands.listJob?.(beginRequest, options);
+      return beginReply;
     };
     return { lease, combinedBegin: { isFinal, send } };
   }
 
-  function combinedFinish({ lease, finish: finishSeparately }: BeganResult, round: number): Finish {
-    const attempt = attemptFields(context, plan, lease.fence, round);
+  function combinedFinish({ lease, finish: finishSeparately }: StartSuccess, round: number): SendFinish {
+    const attemptIdentity = attemptFields(context, plan, lease.fence, round);
     return async (record, options, beforeRelease) => {
       // If a retry may follow, send `finish` without releasing the lock, because the retry needs the lease.
       const mayRetry = record.state !== "succeeded" && plan.backoff !== undefined;
       if (mayRetry || !canCombine) return finishSeparately(record, options);
       const finish = finishWithRelease(lease, finishSeparately, async (finishFields, ...releaseArgs) => {
-        const reply = await commands.finishAndRelease({ ...attempt, ...finishFields }, ...releaseArgs);
+        const reply = await commands.finishAndRelease(
+          { ...attemptIdentity, ...finishFields },
+          ...releaseArgs,
+        );
         // Emit `run-ended` before the release event, the same order as when finish and release are two requests.
         beforeRelease?.(reply.work);
         return reply;
@@ -85,8 +93,10 @@ export function combinedRequests(
     ...fallbackRequests,
     arrive,
     async begin(lease, round, ...rest) {
-      const start = await fallbackRequests.begin(lease, round, ...rest);
-      return start.state === "began" ? { ...start, finish: combinedFinish(start, round) } : start;
+      const startResult = await fallbackRequests.begin(lease, round, ...rest);
+      return startResult.state === "began"
+        ? { ...startResult, finish: combinedFinish(startResult, round) }
+        : startResult;
     },
   };
 }

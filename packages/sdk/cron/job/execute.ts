@@ -4,21 +4,21 @@ import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { releaseAfterCallback } from "../../core/lease/held-lease.ts";
 import { retryTemporaryErrors } from "../../core/store/retry.ts";
-import { type Failure, runAttempt } from "../../runs/attempt/attempt.ts";
-import type { Attempt, AttemptResult, Plan, RunResult } from "../../runs/attempt/plan.ts";
+import { type FailedAttempt, runAttempt } from "../../runs/attempt/attempt.ts";
+import type { Attempt, AttemptResult, TaskPlan, TaskRunResult } from "../../runs/attempt/plan.ts";
 import {
-  type BeganResult,
+  fingerprintMismatchError,
   leaseOptions,
   MAX_STALE_LEASES,
-  mismatchError,
   type StartRejection,
+  type StartSuccess,
   unknownStateError,
 } from "../../runs/attempt/start.ts";
 import { encodeResult } from "../../runs/results/result.ts";
 import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { type JobContext, type JobRequests, separateRequests, type TryLockResult } from "./requests.ts";
 
-const MIN_WAIT_MS = 500;
+const MIN_LOCK_WAIT_MS = 500;
 /** How often to poll for the end of a run that holds a different lock. */
 const POLL_INTERVAL_MS = 1000;
 /** Acquire, begin, release. */
@@ -26,7 +26,7 @@ const REQUESTS_PER_CHECK = 3;
 
 interface DeliveryState<T> {
   readonly context: JobContext;
-  readonly plan: Plan;
+  readonly plan: TaskPlan;
   readonly requests: JobRequests;
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
@@ -38,9 +38,9 @@ interface DeliveryState<T> {
 /** If the occurrence can't run, returns the reason, after waiting if the plan allows. */
 export async function executeOccurrence<T>(
   context: JobContext,
-  plan: Plan,
+  plan: TaskPlan,
   fn: (run: Attempt) => T | Promise<T>,
-): Promise<RunResult<T>> {
+): Promise<TaskRunResult<T>> {
   const { clock } = context;
   const waitDeadline = clock.now() + plan.waitMs;
   const delivery: DeliveryState<T> = {
@@ -53,10 +53,14 @@ export async function executeOccurrence<T>(
     wasSeenRunning: false,
   };
   const isLastTry = () => delivery.remainingWaitMs() === 0 || delivery.waitRequestsLeft < REQUESTS_PER_CHECK;
-  const firstResult = await delivery.requests.arrive(isLastTry());
-  if ("state" in firstResult) return toRunResult(delivery, firstResult);
+  const arrivalResult = await delivery.requests.arrive(isLastTry());
+  if ("state" in arrivalResult) return toRunResult(delivery, arrivalResult);
 
-  for (let lockResult = firstResult, staleLeases = 0; ; lockResult = await delivery.requests.tryLock()) {
+  for (
+    let lockResult = arrivalResult, staleLeaseCount = 0;
+    ;
+    lockResult = await delivery.requests.tryLock()
+  ) {
     const lease = lockResult.lease ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
     const isFinal = lockResult.combinedBegin?.isFinal ?? isLastTry();
@@ -64,7 +68,7 @@ export async function executeOccurrence<T>(
       releaseAfterCallback(lease),
     );
     if (roundResult.state === "ran" || roundResult.state === "failed") return roundResult;
-    if (roundResult.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
+    if (roundResult.state === "stale" && ++staleLeaseCount < MAX_STALE_LEASES) continue;
     const delayMs = isFinal ? undefined : recheckDelayMs(delivery, roundResult);
     if (delayMs === undefined) return toRunResult(delivery, roundResult);
     delivery.wasSeenRunning ||= roundResult.state === "running";
@@ -73,26 +77,27 @@ export async function executeOccurrence<T>(
   }
 }
 
-async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> | Lease> {
+async function waitForLock<T>(delivery: DeliveryState<T>): Promise<TaskRunResult<T> | Lease> {
   const { context, plan, requests, remainingWaitMs } = delivery;
   const getBusyReason = async (isFinal: boolean) =>
-    requests.getBusyReason(await isHeldForTask(delivery), isFinal);
+    requests.getBusyReason(await isHeldForOccurrence(delivery), isFinal);
   const maxRequests = delivery.waitRequestsLeft;
   const hasRequestBudget = maxRequests >= REQUESTS_PER_CHECK;
-  const reason = await getBusyReason(!hasRequestBudget);
-  delivery.wasSeenRunning ||= reason.state === "running";
-  const canWait = (reason.state === "running" || reason.state === "busy") && plan.waits[reason.state];
-  if (!canWait || !hasRequestBudget) return toRunResult(delivery, reason);
-  const isLimited = Number.isFinite(maxRequests);
-  if (isLimited) delivery.waitRequestsLeft = 0;
+  const busyReason = await getBusyReason(!hasRequestBudget);
+  delivery.wasSeenRunning ||= busyReason.state === "running";
+  const canWait =
+    (busyReason.state === "running" || busyReason.state === "busy") && plan.waits[busyReason.state];
+  if (!canWait || !hasRequestBudget) return toRunResult(delivery, busyReason);
+  const hasRequestLimit = Number.isFinite(maxRequests);
+  if (hasRequestLimit) delivery.waitRequestsLeft = 0;
   try {
     // A request with a very short wait could fail as `unavailable` before the response arrives. To avoid that, sleep
     // through the wait, then acquire with `waitMs: 0`, which uses the normal timeout.
-    const isShort = remainingWaitMs() < MIN_WAIT_MS;
-    if (isShort) await sleep(context.clock, remainingWaitMs(), plan.signal);
+    const isShortWait = remainingWaitMs() < MIN_LOCK_WAIT_MS;
+    if (isShortWait) await sleep(context.clock, remainingWaitMs(), plan.signal);
     // After the sleep, use 0 explicitly. A timer can fire early, so `remainingWaitMs()` may still be above 0.
-    const waitMs = isShort ? 0 : remainingWaitMs();
-    const options = { ...leaseOptions(plan), waitMs, ...(isLimited && { maxRequests }) };
+    const waitMs = isShortWait ? 0 : remainingWaitMs();
+    const options = { ...leaseOptions(plan), waitMs, ...(hasRequestLimit && { maxRequests }) };
     return await context.locks.acquire(plan.lockName, options);
   } catch (error) {
     if (!hasCode(error, "timeout")) throw error;
@@ -101,7 +106,7 @@ async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> 
 }
 
 /** Whether the lock is held for this same occurrence, whose attempt may not have started yet. */
-async function isHeldForTask<T>({ context, plan, requests }: DeliveryState<T>): Promise<boolean> {
+async function isHeldForOccurrence<T>({ context, plan, requests }: DeliveryState<T>): Promise<boolean> {
   const { params, lockName, signal } = plan;
   if (params.lock === "task") return true;
   const { holders } = await retryTemporaryErrors(
@@ -136,28 +141,28 @@ async function runWithLease<T>(
   const leaseEndsAt = context.clock.now() + plan.params.lockAtMostForMs;
   const firstStart = await requests.begin(lease, 1, isFinal, combinedBegin?.send);
   if (firstStart.state !== "began") return firstStart;
-  plan.onBegan?.(firstStart.attempt, firstStart.previousAt);
-  let attemptResult = await runRound(delivery, firstStart);
-  for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
+  plan.onFirstAttempt?.(firstStart.attempt, firstStart.previousAt);
+  let attemptResult = await runAttemptRound(delivery, firstStart);
+  for (let round = 2; round <= Math.min(plan.maxCallAttempts, plan.budget.maxCallAttempts); round++) {
     if (attemptResult.state !== "failed" || attemptResult.attemptsLeft === 0) break;
     if (!(await waitForRetry(delivery, lease, round, leaseEndsAt))) break;
     // If `begin` fails, report the function's last error. A store error would imply that the function never ran.
     const nextStart = await requests.begin(lease, round, isFinal).catch(() => undefined);
     if (nextStart === undefined) break;
     if (nextStart.state !== "began") return nextStart;
-    attemptResult = await runRound(delivery, nextStart, attemptResult);
+    attemptResult = await runAttemptRound(delivery, nextStart, attemptResult);
   }
   return attemptResult;
 }
 
-async function runRound<T>(
+async function runAttemptRound<T>(
   { context, plan, fn }: DeliveryState<T>,
-  began: BeganResult,
-  previous?: Failure,
+  startedAttempt: StartSuccess,
+  previousFailure?: FailedAttempt,
 ): Promise<AttemptResult<T>> {
   const toStoredResult = (result: unknown) =>
     encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength);
-  const attemptResult = await runAttempt(context, plan, began, fn, toStoredResult, previous);
+  const attemptResult = await runAttempt(context, plan, startedAttempt, fn, toStoredResult, previousFailure);
   if (attemptResult.state === "failed") return attemptResult;
   const { result } = attemptResult;
   if (result instanceof ThrownSuccess) throw result.thrown;
@@ -174,13 +179,16 @@ async function waitForRetry<T>(
   const { firstMs, factor, maxMs } = backoff;
   const delayMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + randomFraction(clock) / 2);
   if (clock.now() + delayMs >= leaseEndsAt) return false;
-  const abort = combineSignals(lease.signal, signal);
-  await sleep(clock, delayMs, abort.signal).catch(() => {});
-  abort.stop();
+  const combinedAbort = combineSignals(lease.signal, signal);
+  await sleep(clock, delayMs, combinedAbort.signal).catch(() => {});
+  combinedAbort.stop();
   return !lease.signal.aborted && !signal?.aborted;
 }
 
-function toRunResult<T>({ plan, wasSeenRunning }: DeliveryState<T>, rejection: StartRejection): RunResult<T> {
+function toRunResult<T>(
+  { plan, wasSeenRunning }: DeliveryState<T>,
+  rejection: StartRejection,
+): TaskRunResult<T> {
   switch (rejection.state) {
     case "succeeded":
       return { ...rejection, waited: wasSeenRunning };
@@ -191,7 +199,7 @@ function toRunResult<T>({ plan, wasSeenRunning }: DeliveryState<T>, rejection: S
     case "exhausted":
       return rejection;
     case "mismatch":
-      throw mismatchError(plan);
+      throw fingerprintMismatchError(plan);
     default:
       throw unknownStateError();
   }

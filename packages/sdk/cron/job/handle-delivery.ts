@@ -1,13 +1,13 @@
 import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
-import { runCall } from "../../runs/attempt/call.ts";
-import type { Attempt, Plan, RunResult } from "../../runs/attempt/plan.ts";
+import { runTaskCall } from "../../runs/attempt/call.ts";
+import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/plan.ts";
 import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
-import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
-import type { Context } from "../../runs/context.ts";
+import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/start.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/response-rule.ts";
 import type { Missed } from "../status/missed.ts";
-import { missedBeforeIdRun, missedBetween } from "../status/on-missed.ts";
+import { findMissedBetween, findMissedForIdRun } from "../status/on-missed.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { executeOccurrence } from "./execute.ts";
 import { findLegacyResult } from "./legacy.ts";
@@ -39,19 +39,21 @@ export async function handleDelivery<T>(
   let run = parseRun(options, wallMs, origin);
   // The CLI prints its own warning that refers to its flags.
   if (run.isZoneGuessed && !origin.isZoneAssumed) warnGuessedZone(run);
-  const runCurrent = () =>
-    runCall(context, run.plan, fn, (plan, wrappedFn) => runOccurrence(context, { ...run, plan }, wrappedFn));
-  let runResult: RunResult<T>;
+  const executeParsedRun = () =>
+    runTaskCall(context, run.plan, fn, (plan, wrappedFn) =>
+      runOccurrence(context, { ...run, plan }, wrappedFn),
+    );
+  let runResult: TaskRunResult<T>;
   try {
-    runResult = await runCurrent();
+    runResult = await executeParsedRun();
   } catch (error) {
     // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
-    // as a `RunResult`, so they don't reach here.
-    const isCollision =
+    // as a `TaskRunResult`, so they don't reach here.
+    const isFingerprintMismatch =
       run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
-    if (!isCollision) throw error;
+    if (!isFingerprintMismatch) throw error;
     run = parseCollidingRun(options, run, wallMs);
-    runResult = await runCurrent();
+    runResult = await executeParsedRun();
   }
   const { task } = run;
   const outcome = { ...task, ...toOutcome(runResult, run, wallMs) };
@@ -64,15 +66,15 @@ async function runOccurrence<T>(
   context: JobContext,
   run: ParsedRun,
   fn: JobFunction<T>,
-): Promise<RunResult<T>> {
-  if (run.force) await reopen(context, run);
-  const runResult = await findLegacyResult(context, run, startOptions(context, run.plan));
+): Promise<TaskRunResult<T>> {
+  if (run.force) await reopenOccurrence(context, run);
+  const runResult = await findLegacyResult(context, run, startRetryOptions(context, run.plan));
   if (runResult) return runResult;
   const scheduledMs = run.occurrence.scheduledAt;
   const scheduledAt = scheduledMs === undefined ? undefined : new Date(scheduledMs);
   const onBegan = (attempt: number, previousAt: number | null) =>
     reportMissed(context, run, attempt, previousAt);
-  return executeOccurrence(context, { ...run.plan, onBegan }, async (attempt) => {
+  return executeOccurrence(context, { ...run.plan, onFirstAttempt: onBegan }, async (attempt) => {
     const result = await fn({ ...run.task, scheduledAt, ...attempt });
     if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
     return result;
@@ -91,29 +93,39 @@ function warnGuessedZone({ task }: ParsedRun): void {
  * Implements `force`. If the occurrence is still running, it isn't reopened, and this delivery handles it as it would
  * without `force`.
  */
-async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
+async function reopenOccurrence(
+  context: RunsClientContext,
+  { task, plan, fingerprint }: ParsedRun,
+): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
     throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
   // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
   // schedule.
   const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
-  if (precheckReply?.state === "mismatch") throw mismatchError(plan);
-  await commands.reopen({ ...task, force: true }, startOptions(context, plan));
+  if (precheckReply?.state === "mismatch") throw fingerprintMismatchError(plan);
+  await commands.reopen({ ...task, force: true }, startRetryOptions(context, plan));
 }
 
-function startOptions({ clock }: Context, plan: Plan): RunOptions {
+function startRetryOptions({ clock }: RunsClientContext, plan: TaskPlan): RunOptions {
   const retryOptions = startRetryWindow(clock, plan);
   return { ...retryOptions(), signal: plan.signal };
 }
 
-function reportMissed(context: Context, run: ParsedRun, attempt: number, previousAt: number | null): void {
+function reportMissed(
+  context: RunsClientContext,
+  run: ParsedRun,
+  attempt: number,
+  previousAt: number | null,
+): void {
   const { task, schedule, onMissed } = run;
   const { scheduledAt } = run.occurrence;
   if (!schedule || !onMissed) return;
-  const report = async (missed: readonly Missed[]) => missed.length > 0 && onMissed(missed);
+  const callOnMissed = async (missedRuns: readonly Missed[]) => missedRuns.length > 0 && onMissed(missedRuns);
   if (scheduledAt === undefined)
-    context.background(missedBeforeIdRun(context, task, attempt, schedule).then(report));
+    context.background(findMissedForIdRun(context, task, attempt, schedule).then(callOnMissed));
   else if (previousAt !== null)
-    context.background(missedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(report));
+    context.background(
+      findMissedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(callOnMissed),
+    );
 }

@@ -1,15 +1,25 @@
 import { invalid } from "../../core/errors.ts";
 import { checkMs } from "../../core/validate.ts";
 import { DAY_MS } from "../../runs/validate.ts";
-import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_TYPICAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
-import { type Occurrence, occurrenceAt, occurrenceOfTick, parseOccurrence } from "../schedule/occurrence.ts";
-import { repeatsAfterMs } from "../schedule/repeated-hour.ts";
+import {
+  deriveScheduledTime,
+  MAX_DEFAULT_SKEW_MS,
+  MAX_TYPICAL_DELAY_MS,
+  matchScheduledTime,
+} from "../schedule/derive-time.ts";
+import {
+  intervalJobOccurrence,
+  type Occurrence,
+  occurrenceAt,
+  parseOccurrence,
+} from "../schedule/occurrence.ts";
+import { msUntilTimeRepeats } from "../schedule/repeated-hour.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import { occurrenceInOtherZone } from "../schedule/unknown-time-zone.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import type { CronRunOptions } from "./options.ts";
 
-export interface Delivery {
+export interface IdentifiedDelivery {
   readonly occurrence: Occurrence;
   readonly schedule: Schedule | undefined;
   readonly firedSchedule: Schedule | undefined;
@@ -26,50 +36,59 @@ export function identifyOccurrence(
   options: CronRunOptions,
   wallMs: number,
   origin: DeliveryOrigin = {},
-): Delivery {
+): IdentifiedDelivery {
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
-    return identifyExplicit(
+    return identifyExplicitOccurrence(
       options,
       parseOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
     );
 
   const { declaredSchedule, firedSchedule } = parseSchedules(options, undefined);
   const schedule = firedSchedule ?? declaredSchedule;
-  if (!schedule) return identifyInterval(options, wallMs);
-  const time = deriveTime(schedule, wallMs, skewMs);
+  if (!schedule) return identifyIntervalRun(options, wallMs);
+  const scheduledTime = deriveScheduledTime(schedule, wallMs, skewMs);
   // A forced run is manual, so it isn't expected to match the schedule. With `mayBeLate`, a delay says nothing about
   // the scheduler's time zone.
-  if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, firedSchedule };
-  const lateMs = wallMs - time;
+  if (options.force || origin.mayBeLate)
+    return { occurrence: occurrenceAt(scheduledTime), schedule, firedSchedule };
+  const lateMs = wallMs - scheduledTime;
   const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
   const guessedOccurrence = hasExplicitZone
     ? undefined
-    : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
+    : occurrenceInOtherZone(schedule, wallMs, scheduledTime, skewMs);
   if (guessedOccurrence)
     return { occurrence: guessedOccurrence, schedule, firedSchedule, lateMs, isZoneGuessed: true };
   const overdueMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
   // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
-  const isOffSchedule = overdueMs >= 0 && overdueMs >= repeatsAfterMs(time, schedule.timeZone);
-  return { occurrence: occurrenceAt(time), schedule, firedSchedule, ...(isOffSchedule && { lateMs }) };
+  const isOffSchedule = overdueMs >= 0 && overdueMs >= msUntilTimeRepeats(scheduledTime, schedule.timeZone);
+  return {
+    occurrence: occurrenceAt(scheduledTime),
+    schedule,
+    firedSchedule,
+    ...(isOffSchedule && { lateMs }),
+  };
 }
 
-function identifyInterval({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
+function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, wallMs: number): IdentifiedDelivery {
   if (!lockAtLeastForMs)
     throw invalid(
       "cron.run needs an occurrence, or a schedule to derive it from. For a job on a fixed interval, set " +
         "lockAtLeastForMs to slightly less than the interval.",
     );
   return {
-    occurrence: occurrenceOfTick(wallMs),
+    occurrence: intervalJobOccurrence(wallMs),
     schedule: undefined,
     firedSchedule: undefined,
     isInterval: true,
   };
 }
 
-function identifyExplicit(options: CronRunOptions, explicitOccurrence: Occurrence): Delivery {
+function identifyExplicitOccurrence(
+  options: CronRunOptions,
+  explicitOccurrence: Occurrence,
+): IdentifiedDelivery {
   const { scheduledAt } = explicitOccurrence;
   const { declaredSchedule, firedSchedule } = parseSchedules(
     options,
@@ -80,9 +99,11 @@ function identifyExplicit(options: CronRunOptions, explicitOccurrence: Occurrenc
   // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means that the scheduler used an
   // unknown time zone, so use the declared schedule for the job's status.
   const schedule =
-    firedSchedule && matchTime(firedSchedule, scheduledAt) !== undefined ? firedSchedule : declaredSchedule;
-  const time = schedule && matchTime(schedule, scheduledAt);
-  return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, firedSchedule };
+    firedSchedule && matchScheduledTime(firedSchedule, scheduledAt) !== undefined
+      ? firedSchedule
+      : declaredSchedule;
+  const scheduledTime = schedule && matchScheduledTime(schedule, scheduledAt);
+  return { occurrence: occurrenceAt(scheduledTime ?? scheduledAt), schedule, firedSchedule };
 }
 
 function parseSchedules(options: CronRunOptions, identifiedBy: "time" | "id" | undefined) {
@@ -91,7 +112,7 @@ function parseSchedules(options: CronRunOptions, identifiedBy: "time" | "id" | u
     for (const name of ["timeZone", "dialect", "onMissed"] as const)
       if (options[name] !== undefined)
         throw invalid(`${name} needs a schedule: pass one, such as 0 2 * * *.`);
-  const parse = (text: string | undefined) =>
+  const parseOptionalSchedule = (text: string | undefined) =>
     text === undefined ? undefined : parseSchedule(text, { timeZone, dialect, identifiedBy });
-  return { declaredSchedule: parse(schedule), firedSchedule: parse(firedBy) };
+  return { declaredSchedule: parseOptionalSchedule(schedule), firedSchedule: parseOptionalSchedule(firedBy) };
 }

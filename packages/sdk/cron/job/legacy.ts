@@ -1,7 +1,7 @@
 import { hasCode } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
-import type { RunResult } from "../../runs/attempt/plan.ts";
-import type { Context } from "../../runs/context.ts";
+import type { TaskRunResult } from "../../runs/attempt/plan.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { readTaskRecord } from "../status/history.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
@@ -15,11 +15,11 @@ export function isUnsupportedCommand(error: unknown): boolean {
  * prerelease 3. `schedule/legacy.ts` computes that name.
  */
 export async function findLegacyResult(
-  context: Context,
-  { legacy, force }: ParsedRun,
+  context: RunsClientContext,
+  { legacy: legacyTask, force }: ParsedRun,
   options: RunOptions,
-): Promise<RunResult<never> | undefined> {
-  const record = await readTaskRecord(context, legacy, options);
+): Promise<TaskRunResult<never> | undefined> {
+  const record = await readTaskRecord(context, legacyTask, options);
   if (record?.state === "running") return { state: "running" };
   if (record?.state !== "succeeded" || force) return undefined;
   const { attempt, endedAt, result, remembered } = record;

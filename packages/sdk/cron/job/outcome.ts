@@ -1,4 +1,4 @@
-import type { RunResult } from "../../runs/attempt/plan.ts";
+import type { TaskRunResult } from "../../runs/attempt/plan.ts";
 import { decodeResult } from "../../runs/results/result.ts";
 import { MINUTE_MS } from "../../runs/validate.ts";
 import type { ParsedRun } from "./parse-run.ts";
@@ -68,7 +68,7 @@ export type Outcome<T> = OccurrenceIdentity &
       }
   );
 
-type WithoutIdentity<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
+type OmitJobAndOccurrence<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
 
 /**
  * A call within this time of a successful run counts as a duplicate of that run, even if both are far behind schedule.
@@ -78,15 +78,15 @@ const DUPLICATE_WINDOW_MS = 15 * MINUTE_MS;
 
 /** @throws The failed attempt's error, if `throwOnFailure` is set. */
 export function toOutcome<T>(
-  runResult: RunResult<T>,
+  runResult: TaskRunResult<T>,
   run: ParsedRun,
   wallMs: number,
-): WithoutIdentity<Outcome<T>> {
+): OmitJobAndOccurrence<Outcome<T>> {
   const { throwOnFailure, lateMs } = run;
   switch (runResult.state) {
     case "ran": {
-      const { result, attempt, fence, recorded, dropReason: refusal, startedAt, durationMs } = runResult;
-      const remembered = refusal === undefined;
+      const { result, attempt, fence, recorded, dropReason, startedAt, durationMs } = runResult;
+      const remembered = dropReason === undefined;
       return {
         outcome: "ran",
         result,

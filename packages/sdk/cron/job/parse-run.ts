@@ -1,9 +1,9 @@
 import { invalid } from "../../core/errors.ts";
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/validate.ts";
-import { COMMON_OPTIONS, parsePlan } from "../../runs/attempt/options.ts";
-import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
+import { COMMON_OPTIONS, parseTaskPlan } from "../../runs/attempt/options.ts";
+import type { Backoff, TaskPlan } from "../../runs/attempt/plan.ts";
 import { JOB_START_RETRY_MS } from "../../runs/attempt/retry-window.ts";
-import { jobLock, taskLock } from "../../runs/commands/keys.ts";
+import { jobLockName, taskLock } from "../../runs/commands/keys.ts";
 import {
   checkFunction,
   checkJob,
@@ -17,20 +17,20 @@ import { legacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
-import { type Delivery, identifyOccurrence } from "./identify-occurrence.ts";
+import { type IdentifiedDelivery, identifyOccurrence } from "./identify-occurrence.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
 
 const MIN_RETENTION_MS = MINUTE_MS;
 const DEFAULT_ATTEMPTS_PER_CALL = 3;
 
-interface Invocation extends Delivery {
+interface Invocation extends IdentifiedDelivery {
   /** The trigger and expression that fired. Empty if the call specifies neither. */
   readonly fingerprint: string;
   readonly origin: DeliveryOrigin;
 }
 
 export interface ParsedRun extends Invocation {
-  readonly plan: Plan;
+  readonly plan: TaskPlan;
   readonly task: JobTask;
   readonly legacy: JobTask | undefined;
   readonly force: boolean;
@@ -54,7 +54,7 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Delive
   const task = { job, occurrence: delivery.occurrence.id };
   return {
     ...invocation,
-    plan: createPlan(input, task, invocation, wallMs),
+    plan: createRunPlan(input, task, invocation, wallMs),
     task,
     legacy: legacyTask(task, input.job, input.occurrence),
     force: checkFlag("force", input.force ?? false),
@@ -72,24 +72,29 @@ export function parseCollidingRun(
   originalRun: ParsedRun,
   wallMs: number,
 ): ParsedRun {
-  const id = `${originalRun.task.occurrence} (${originalRun.fingerprint})`.slice(
+  const occurrenceId = `${originalRun.task.occurrence} (${originalRun.fingerprint})`.slice(
     0,
     TASK_LIMITS.occurrenceLength,
   );
-  const task = { ...originalRun.task, occurrence: id };
-  return { ...originalRun, task, legacy: undefined, plan: createPlan(options, task, originalRun, wallMs) };
+  const task = { ...originalRun.task, occurrence: occurrenceId };
+  return { ...originalRun, task, legacy: undefined, plan: createRunPlan(options, task, originalRun, wallMs) };
 }
 
-function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation, wallMs: number): Plan {
+function createRunPlan(
+  input: CronRunOptions,
+  task: JobTask,
+  invocation: Invocation,
+  wallMs: number,
+): TaskPlan {
   const { occurrence, schedule, fingerprint, origin } = invocation;
   const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = input;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
   checkMetadata(input.metadata);
   const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = input;
-  const plan = parsePlan(
+  const plan = parseTaskPlan(
     task,
-    { ...input, ...intervalDefaults(input, invocation), keepForMs },
+    { ...input, ...intervalJobDefaults(input, invocation), keepForMs },
     MIN_RETENTION_MS,
   );
   const maxWaitRequests = input.maxRequests === undefined ? origin.maxWaitRequests : undefined;
@@ -107,7 +112,7 @@ function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation
       metadata: input.metadata ?? null,
       fingerprint,
     },
-    lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
+    lockName: lock === "job" ? jobLockName(task.job) : taskLock(task),
     budget: {
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
@@ -117,7 +122,7 @@ function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation
     },
     waitMs: Math.min(plan.waitMs, maxWaitMs(invocation, wallMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
-    rounds: attempts ?? DEFAULT_ATTEMPTS_PER_CALL,
+    maxCallAttempts: attempts ?? DEFAULT_ATTEMPTS_PER_CALL,
     backoff: checkBackoff(input.backoff),
   };
 }
@@ -125,7 +130,7 @@ function createPlan(input: CronRunOptions, task: JobTask, invocation: Invocation
 /**
  * Without this default, an interval job's long `lockAtLeastForMs` would be rejected for exceeding `lockAtMostForMs`.
  */
-function intervalDefaults(
+function intervalJobDefaults(
   { lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions,
   { isInterval }: Invocation,
 ) {
@@ -138,8 +143,8 @@ function intervalDefaults(
 function maxWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Invocation, wallMs: number): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // A delivery can arrive early, or after later scheduled times have passed.
-  const nextAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;
-  return Math.ceil(nextAt - wallMs);
+  const nextScheduledAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;
+  return Math.ceil(nextScheduledAt - wallMs);
 }
 
 function checkBackoff(input: Backoff | undefined): Required<Backoff> | undefined {

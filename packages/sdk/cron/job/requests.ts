@@ -1,5 +1,5 @@
 import type { Lease } from "../../core/index.ts";
-import type { Plan } from "../../runs/attempt/plan.ts";
+import type { TaskPlan } from "../../runs/attempt/plan.ts";
 import {
   createStartRequests,
   leaseOptions,
@@ -7,7 +7,7 @@ import {
   type StartRequests,
 } from "../../runs/attempt/start.ts";
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
-import type { Context } from "../../runs/context.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 
 export interface TryLockResult {
   /** `null` if the lock is busy. */
@@ -23,12 +23,12 @@ export interface JobRequests extends StartRequests {
 }
 
 /** Without `combinedRequests`, each step of a run is a separate request. */
-export interface JobContext extends Context {
-  readonly combinedRequests?: (plan: Plan) => JobRequests;
+export interface JobContext extends RunsClientContext {
+  readonly combinedRequests?: (plan: TaskPlan) => JobRequests;
 }
 
 /** Used when lock requests can't include job commands, as with the lock service or a quorum. */
-export function separateRequests(context: Context, plan: Plan): JobRequests {
+export function separateRequests(context: RunsClientContext, plan: TaskPlan): JobRequests {
   const requests = createStartRequests(context, plan);
   const tryLock = async () => ({
     lease: await context.locks.tryAcquire(plan.lockName, leaseOptions(plan, requests.retryOptions())),

@@ -15,7 +15,7 @@ export interface DenoSchedule {
   readonly dayOfWeek?: DenoField;
 }
 
-const FIELDS = ["minute", "hour", "dayOfMonth", "month", "dayOfWeek"] as const;
+const FIELD_NAMES = ["minute", "hour", "dayOfMonth", "month", "dayOfWeek"] as const;
 /** The start of an hour, a day, and a month. */
 const FIELD_START_VALUES = ["0", "0", "1"];
 
@@ -25,8 +25,8 @@ const FIELD_START_VALUES = ["0", "0", "1"];
  *
  * @throws HoldfastError `invalid-argument` for a field that Deno rejects too.
  */
-export function toExpression(schedule: DenoSchedule): string {
-  const fields = FIELDS.map((name) => formatField(name, schedule[name]));
+export function toCronExpression(schedule: DenoSchedule): string {
+  const fields = FIELD_NAMES.map((name) => formatField(name, schedule[name]));
   const [minute, hour, dayOfMonth, month, dayOfWeek] = fields;
   const smallestUnitIndex = [minute, hour, dayOfMonth ?? dayOfWeek, month].findIndex(
     (field) => field !== undefined,

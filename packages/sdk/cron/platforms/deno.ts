@@ -1,5 +1,5 @@
 import type { CronRunOptions } from "../job/options.ts";
-import { type DenoSchedule, toExpression } from "./deno-schedule.ts";
+import { type DenoSchedule, toCronExpression } from "./deno-schedule.ts";
 
 /**
  * Identifies a `Deno.cron` run. Deno doesn't provide the scheduled time, so pass the same schedule you gave
@@ -19,10 +19,10 @@ export function fromDeno(
   job: string,
   schedule: string | DenoSchedule,
 ): Pick<CronRunOptions, "job"> & Required<Pick<CronRunOptions, "schedule" | "dialect">> {
-  const branch = readDenoTimeline();
-  const name = branch === undefined || branch === "production" ? job : `${job}@${branch}`;
-  const expression = schedule && typeof schedule === "object" ? toExpression(schedule) : schedule;
-  return { job: name, schedule: expression, dialect: "deno" };
+  const timeline = readDenoTimeline();
+  const jobName = timeline === undefined || timeline === "production" ? job : `${job}@${timeline}`;
+  const expression = schedule && typeof schedule === "object" ? toCronExpression(schedule) : schedule;
+  return { job: jobName, schedule: expression, dialect: "deno" };
 }
 
 /** The timeline on Deno Deploy: `production`, `git-branch/<name>` or `preview/<revision>`. */

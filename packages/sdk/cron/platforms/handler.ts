@@ -15,8 +15,8 @@ import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
 import {
   abortBeforeLimit,
+  type DeliveryStage,
   maxHoldMsForLimit,
-  type Stage,
   type TimeLimit,
   waitMsForLimit,
 } from "./time-limit.ts";
@@ -107,16 +107,16 @@ export interface ScheduledRun extends Run {
   readonly firedBy: string | undefined;
 }
 
-interface Platform {
+interface PlatformSettings {
   /** The public function that was called. */
   readonly maker: string;
   /** The platform's time limit per delivery, unless the app overrides it. */
   readonly limitMs: number;
   /**
-   * If true, a delivery aborts before its `knownLimit` even if the app set `lockAtMostForMs` or `waitMs`. If the
+   * If true, a delivery aborts before its `reportedTimeLimit` even if the app set `lockAtMostForMs` or `waitMs`. If the
    * handler hasn't started by then, the error also says whether the delivery was still connecting or waiting.
    */
-  readonly enforcesLimit?: boolean;
+  readonly enforcesTimeLimit?: boolean;
   /** Options that the platform sets for every scheduled delivery. They affect which values other options accept. */
   readonly run: Pick<CronRunOptions, "dialect"> & { readonly lockAtMostForMs: number };
 }
@@ -130,9 +130,9 @@ interface Invocation {
   readonly run: Partial<CronRunOptions>;
   readonly origin: DeliveryOrigin;
   /** Aborts when retrying would be pointless. */
-  readonly stopRetrying?: AbortSignal;
+  readonly stopRetryingSignal?: AbortSignal;
   /** The delivery's remaining time, if the platform reports it. */
-  readonly knownLimit?: TimeLimit | undefined;
+  readonly reportedTimeLimit?: TimeLimit | undefined;
 }
 
 export type InvocationHandler = (
@@ -141,8 +141,8 @@ export type InvocationHandler = (
 ) => Promise<Outcome<unknown>>;
 
 /** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
-export function createHandler(
-  { maker: apiName, limitMs: defaultLimitMs, enforcesLimit, run: defaultRun }: Platform,
+export function createInvocationHandler(
+  { maker: apiName, limitMs: defaultLimitMs, enforcesTimeLimit, run: defaultRunOptions }: PlatformSettings,
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
@@ -163,21 +163,26 @@ export function createHandler(
   } as const;
   // Validate now, so mistakes don't first surface in an overnight delivery.
   const { schedule } = parseRun(
-    { job, ...defaults, ...PLACEHOLDER_INVOCATION, ...defaultRun, ...userOptions },
+    { job, ...defaults, ...PLACEHOLDER_INVOCATION, ...defaultRunOptions, ...userOptions },
     0,
     {},
   );
-  checkClient(apiName, options);
+  checkClientOptions(apiName, options);
 
-  return async ({ client, run, origin, stopRetrying, knownLimit }, callback) => {
-    let stage: Stage = enforcesLimit ? "connecting" : "running";
+  return async ({ client, run, origin, stopRetryingSignal, reportedTimeLimit }, callback) => {
+    let deliveryStage: DeliveryStage = enforcesTimeLimit ? "connecting" : "running";
     const context = createContext(apiName, client, options, () => {
-      if (stage === "connecting") stage = "waiting";
+      if (deliveryStage === "connecting") deliveryStage = "waiting";
     });
-    const timeLimit = hasCustomLimits ? undefined : (knownLimit ?? defaultLimit);
-    const abortLimit = (enforcesLimit && knownLimit) || timeLimit;
-    const limitAbort = abortBeforeLimit(context.clock, abortLimit, userOptions.signal, () => stage);
-    const { signal, stop } = combineSignals(limitAbort.signal, stopRetrying);
+    const timeLimit = hasCustomLimits ? undefined : (reportedTimeLimit ?? defaultLimit);
+    const enforcedTimeLimit = (enforcesTimeLimit && reportedTimeLimit) || timeLimit;
+    const timeLimitAbort = abortBeforeLimit(
+      context.clock,
+      enforcedTimeLimit,
+      userOptions.signal,
+      () => deliveryStage,
+    );
+    const { signal, stop } = combineSignals(timeLimitAbort.signal, stopRetryingSignal);
     // Like the `timeZone` option, a prefix such as `CRON_TZ=` overrides the platform's time zone.
     const zoneOverride = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
     const callOptions: CronRunOptions = {
@@ -185,8 +190,8 @@ export function createHandler(
       ...defaults,
       ...(timeLimit && { waitMs: waitMsForLimit(timeLimit, defaultLimitMs) }),
       ...run,
-      ...(knownLimit && {
-        lockAtMostForMs: maxHoldMsForLimit(knownLimit, defaultRun.lockAtMostForMs, userOptions),
+      ...(reportedTimeLimit && {
+        lockAtMostForMs: maxHoldMsForLimit(reportedTimeLimit, defaultRunOptions.lockAtMostForMs, userOptions),
       }),
       ...zoneOverride,
       ...userOptions,
@@ -197,20 +202,20 @@ export function createHandler(
     // run.
     const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
-    const start = (attempt: Run) => {
-      stage = "running";
+    const startCallback = (attempt: Run) => {
+      deliveryStage = "running";
       return callback({ ...attempt, firedBy });
     };
     try {
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
-      const outcome = await handleDelivery(context, effectiveOptions, start, {
+      const outcome = await handleDelivery(context, effectiveOptions, startCallback, {
         ...origin,
         waitsUntilNextTime: userOptions.waitMs === undefined,
       });
       logDuplicate(outcome);
       return outcome;
     } finally {
-      limitAbort.stop();
+      timeLimitAbort.stop();
       stop();
     }
   };
@@ -218,7 +223,7 @@ export function createHandler(
 
 function checkOptions(apiName: string, options: CronHandlerOptions) {
   const runOptions = [...JOB_OPTIONS, ...COMMON_OPTIONS].filter(
-    (key) => !RESERVED_OPTIONS.some((reserved) => reserved === key),
+    (key) => !RESERVED_OPTIONS.some((reservedName) => reservedName === key),
   );
   const checkedOptions = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
   const {
@@ -227,12 +232,12 @@ function checkOptions(apiName: string, options: CronHandlerOptions) {
     namespace: _namespace,
     host: _host,
     onEvent,
-    ...runInput
+    ...userRunOptions
   } = checkedOptions;
   checkFunction("onEvent", onEvent);
   // `undefined` values would overwrite the platform's defaults, so `cron.run`'s defaults would apply instead.
-  const userOptions: typeof runInput = Object.fromEntries(
-    Object.entries(runInput).filter(([, value]) => value !== undefined),
+  const userOptions: typeof userRunOptions = Object.fromEntries(
+    Object.entries(userRunOptions).filter(([, value]) => value !== undefined),
   );
   return userOptions;
 }
@@ -241,22 +246,22 @@ function checkOptions(apiName: string, options: CronHandlerOptions) {
  * Validates the client options, except the default namespace and the store, whose environment variables may be missing
  * at build time.
  */
-function checkClient(apiName: string, options: CronHandlerOptions): void {
-  const { store: _store, namespace = DEFAULT_NAMESPACE, ...others } = options;
-  createContext(apiName, {}, { ...others, namespace });
+function checkClientOptions(apiName: string, options: CronHandlerOptions): void {
+  const { store: _store, namespace = DEFAULT_NAMESPACE, ...otherOptions } = options;
+  createContext(apiName, {}, { ...otherOptions, namespace });
 }
 
 function createContext(
   apiName: string,
-  platform: CronOptions,
+  platformOptions: CronOptions,
   options: CronHandlerOptions,
   onWait?: () => void,
 ): JobContext {
-  const { env: platformEnv, ...client } = platform;
+  const { env: platformEnv, ...clientOptions } = platformOptions;
   const { store, env = platformEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;
   return createJobContext(apiName, {
-    ...client,
+    ...clientOptions,
     // Forward `store: undefined` so that it's rejected.
     ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),
     ...(namespace !== undefined && { namespace }),
@@ -264,7 +269,7 @@ function createContext(
     onEvent(event) {
       if (event.type === "contended" && !hasLoggedWait) {
         hasLoggedWait = true;
-        logWait(event);
+        logLockWait(event);
         onWait?.();
       }
       return onEvent?.(event);
@@ -273,7 +278,7 @@ function createContext(
 }
 
 /** If the holder crashed, it logged nothing, so this line is the only explanation of why the job is late. */
-function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
+function logLockWait(event: Extract<CronEvent, { type: "contended" }>): void {
   console.info(
     `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run crashed, the lock expires ` +
       `in ${Math.ceil(event.freeInMs / 1000)} s.`,

@@ -30,23 +30,23 @@ const DEFAULT_RETRY_AFTER_MS = 30_000;
  * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */
 export function answerFor(outcome: Outcome<unknown>): Response {
-  return responseWithAdvice(outcome, SKIP_MESSAGES.succeeded);
+  return responseForOutcome(outcome, SKIP_MESSAGES.succeeded);
 }
 
 /** `answerFor` with a custom 409 message, because the way to run a job manually depends on the platform. */
-export function responseWithAdvice(outcome: Outcome<unknown>, advice: string): Response {
+export function responseForOutcome(outcome: Outcome<unknown>, rerunAdvice: string): Response {
   if (outcome.outcome === "ran" && isResponse(outcome.result)) return outcome.result;
   if ("error" in outcome && outcome.error instanceof FailedResponse) return outcome.error.response;
   const { job, occurrence } = outcome;
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
-  if (isDone(outcome))
+  if (hasSucceeded(outcome))
     return jsonResponse(200, { ...body, ...("result" in outcome && toJsonSafeResult(outcome.result)) });
   if (outcome.outcome !== "skipped") return jsonResponse(500, body);
   if (outcome.why === "succeeded")
-    return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: advice });
-  const seconds = Math.ceil((outcome.retryAfterMs ?? DEFAULT_RETRY_AFTER_MS) / 1000) + 1;
-  return jsonResponse(503, body, { "retry-after": String(seconds) });
+    return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: rerunAdvice });
+  const retryAfterSeconds = Math.ceil((outcome.retryAfterMs ?? DEFAULT_RETRY_AFTER_MS) / 1000) + 1;
+  return jsonResponse(503, body, { "retry-after": String(retryAfterSeconds) });
 }
 
 export function jsonResponse(status: number, body: object, headers: Record<string, string> = {}): Response {
@@ -91,19 +91,19 @@ function toJsonSafeResult(result: unknown): object {
  * ```
  */
 export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
-  if (isDone(outcome)) return outcome;
-  const subject = `run ${outcome.occurrence} of job ${JSON.stringify(outcome.job)}`;
+  if (hasSucceeded(outcome)) return outcome;
+  const runDescription = `run ${outcome.occurrence} of job ${JSON.stringify(outcome.job)}`;
   if (outcome.outcome === "skipped")
     throw new HoldfastError(
       outcome.why === "succeeded" ? "refused" : "timeout",
-      `${subject} is not done: ${SKIP_MESSAGES[outcome.why]}`,
+      `${runDescription} is not done: ${SKIP_MESSAGES[outcome.why]}`,
     );
   const error = "error" in outcome ? outcome.error : undefined;
   if (error instanceof Error) throw error;
-  throw new HoldfastError("refused", `${subject} failed: ${String(error ?? "no attempts left")}`);
+  throw new HoldfastError("refused", `${runDescription} failed: ${String(error ?? "no attempts left")}`);
 }
 
-function isDone(outcome: Outcome<unknown>): boolean {
+function hasSucceeded(outcome: Outcome<unknown>): boolean {
   if (outcome.outcome === "skipped") return outcome.why === "succeeded" && outcome.lateMs === undefined;
   return outcome.outcome === "ran" || outcome.outcome === "waited";
 }

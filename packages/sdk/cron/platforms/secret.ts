@@ -28,19 +28,19 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
  * Returns the accepted forms of `CRON_SECRET` from the first place that has it, or none if it's unset. If it was pasted
  * with quotes, Vercel sends the quotes, but a shell reading the same line strips them.
  */
-export function readSecrets(sources: readonly object[]): string[] {
-  for (const variables of sources) {
-    const unquoted = readVariable(variables, "CRON_SECRET");
-    if (!unquoted) continue;
+export function readSecrets(envSources: readonly object[]): string[] {
+  for (const variables of envSources) {
+    const unquotedSecret = readVariable(variables, "CRON_SECRET");
+    if (!unquotedSecret) continue;
     const { CRON_SECRET: rawSecret } = variables as { readonly CRON_SECRET?: unknown };
-    return typeof rawSecret === "string" && rawSecret.trim() !== unquoted
-      ? [unquoted, rawSecret.trim()]
-      : [unquoted];
+    return typeof rawSecret === "string" && rawSecret.trim() !== unquotedSecret
+      ? [unquotedSecret, rawSecret.trim()]
+      : [unquotedSecret];
   }
   return [];
 }
 
-export async function hasSecret(headers: Headers, secrets: readonly string[]): Promise<boolean> {
+export async function hasValidSecret(headers: Headers, secrets: readonly string[]): Promise<boolean> {
   const matches = await Promise.all(secrets.map((secret) => hasBearerToken(headers, secret)));
   return matches.includes(true);
 }

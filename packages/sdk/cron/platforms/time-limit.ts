@@ -1,7 +1,7 @@
 import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
-import { maxHoldWithinBudget, splitBudget } from "../../runs/attempt/budget.ts";
+import { maxHoldWithinBudget, splitRequestBudget } from "../../runs/attempt/budget.ts";
 import type { CommonOptions } from "../../runs/attempt/options.ts";
 import { DAY_MS } from "../../runs/validate.ts";
 
@@ -17,7 +17,7 @@ export interface TimeLimit {
   readonly settingName: string;
 }
 
-export type Stage = "connecting" | "waiting" | "running";
+export type DeliveryStage = "connecting" | "waiting" | "running";
 
 /**
  * Returns how long a delivery waits for another run to finish. Normally that's half the time limit. After a longer
@@ -38,8 +38,8 @@ export function waitMsForLimit({ ms }: TimeLimit, defaultLimitMs: number): numbe
  */
 export function maxHoldMsForLimit({ ms }: TimeLimit, defaultMs: number, options: CommonOptions): number {
   const { maxRequests, ttlMs = Number.POSITIVE_INFINITY } = options;
-  const renewableMs = maxHoldWithinBudget(splitBudget(maxRequests), ttlMs);
-  return ms > defaultMs ? Math.min(Math.ceil(ms), renewableMs, DAY_MS) : defaultMs;
+  const maxRenewableMs = maxHoldWithinBudget(splitRequestBudget(maxRequests), ttlMs);
+  return ms > defaultMs ? Math.min(Math.ceil(ms), maxRenewableMs, DAY_MS) : defaultMs;
 }
 
 /**
@@ -50,26 +50,26 @@ export function abortBeforeLimit(
   clock: Clock,
   limit: TimeLimit | undefined,
   callerSignal: AbortSignal | undefined,
-  stage: () => Stage,
+  getStage: () => DeliveryStage,
 ): ReturnType<typeof combineSignals> {
   if (limit === undefined) return combineSignals(callerSignal);
   const timeoutController = new AbortController();
   const stopController = new AbortController();
   sleep(clock, limit.ms - stopMarginMs(limit.ms), stopController.signal).then(
-    () => timeoutController.abort(limitError(limit, stage())),
+    () => timeoutController.abort(timeLimitError(limit, getStage())),
     () => {},
   );
-  const abort = combineSignals(callerSignal, timeoutController.signal);
+  const combinedAbort = combineSignals(callerSignal, timeoutController.signal);
   return {
-    signal: abort.signal,
+    signal: combinedAbort.signal,
     stop() {
       stopController.abort();
-      abort.stop();
+      combinedAbort.stop();
     },
   };
 }
 
-function limitError({ ms, settingName }: TimeLimit, stage: Stage): HoldfastError {
+function timeLimitError({ ms, settingName }: TimeLimit, stage: DeliveryStage): HoldfastError {
   const advice = {
     connecting: "The handler didn't start, because the database didn't respond. Check that it's reachable",
     waiting: "The handler didn't start, because another run held the lock. Lower waitMs",

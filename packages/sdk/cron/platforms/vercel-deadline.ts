@@ -1,7 +1,7 @@
 import { MAX_TIMER_MS } from "../../core/clock.ts";
 import type { TimeLimit } from "./time-limit.ts";
 
-interface Globals {
+interface VercelGlobals {
   readonly [requestContext: symbol]: { get?(): { readonly deadline?: string } | undefined } | undefined;
 }
 
@@ -10,7 +10,7 @@ interface Globals {
  * the same field.
  */
 export function findVercelTimeLimit(): TimeLimit | undefined {
-  const context = (globalThis as unknown as Globals)[Symbol.for("@vercel/request-context")]?.get?.();
+  const context = (globalThis as unknown as VercelGlobals)[Symbol.for("@vercel/request-context")]?.get?.();
   const remainingMs = new Date(context?.deadline ?? Number.NaN).getTime() - Date.now();
   // This code is still running, so a past deadline isn't being enforced.
   return remainingMs > 0

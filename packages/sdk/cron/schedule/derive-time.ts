@@ -18,17 +18,17 @@ const MIN_DEFAULT_SKEW_MS = 5000;
  * @param skewMs - Default: one second per minute of the interval, from 5 to 60 seconds.
  * @throws HoldfastError `invalid-argument` if the schedule has no time in the past.
  */
-export function deriveTime(times: ScheduledTimes, nowMs: number, skewMs?: number): number {
-  const latest = times.atOrBefore(nowMs);
-  const next = times.after(nowMs);
-  if (next !== undefined) {
-    const intervalMs = next - (latest ?? Number.NEGATIVE_INFINITY);
-    if (next - nowMs <= Math.min(skewMs ?? defaultSkewMs(times, next, intervalMs), intervalMs / 4))
-      return next;
+export function deriveScheduledTime(times: ScheduledTimes, nowMs: number, skewMs?: number): number {
+  const latestTime = times.atOrBefore(nowMs);
+  const nextTime = times.after(nowMs);
+  if (nextTime !== undefined) {
+    const intervalMs = nextTime - (latestTime ?? Number.NEGATIVE_INFINITY);
+    if (nextTime - nowMs <= Math.min(skewMs ?? defaultSkewMs(times, nextTime, intervalMs), intervalMs / 4))
+      return nextTime;
   }
-  if (latest === undefined)
+  if (latestTime === undefined)
     throw invalid("schedule has no past run times: check its year field and this machine's clock.");
-  return latest;
+  return latestTime;
 }
 
 /**
@@ -46,10 +46,10 @@ function defaultSkewMs(times: ScheduledTimes, time: number, intervalBeforeMs: nu
  * Returns the scheduled time matching `reportedMs`, or `undefined` if none does. `reportedMs` may be some seconds past the
  * scheduled time, because schedulers may include their delay in firing.
  */
-export function matchTime(schedule: Schedule, reportedMs: number): number | undefined {
-  const latest = schedule.atOrBefore(reportedMs);
-  if (latest === undefined || latest === reportedMs) return latest;
-  return deriveTriggerTime(schedule, reportedMs, 0) === latest ? latest : undefined;
+export function matchScheduledTime(schedule: Schedule, reportedMs: number): number | undefined {
+  const latestTime = schedule.atOrBefore(reportedMs);
+  if (latestTime === undefined || latestTime === reportedMs) return latestTime;
+  return deriveTriggerTime(schedule, reportedMs, 0) === latestTime ? latestTime : undefined;
 }
 
 /**
@@ -60,5 +60,5 @@ export function deriveTriggerTime({ text }: Schedule, nowMs: number, skewMs = MI
   const fields = text.split(" ");
   const hasSeconds = fields.length > 5 && !text.startsWith("cron(");
   const everyMinute = createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
-  return deriveTime(everyMinute, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
+  return deriveScheduledTime(everyMinute, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
 }

@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import { checkOneOf } from "../../runs/validate.ts";
-import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
+import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from "./fields.ts";
 import { normalizeText } from "./normalize.ts";
 
 /**
@@ -16,7 +16,7 @@ export type ScheduleDialect = "cron" | "cloudflare" | "deno" | "aws" | "quartz";
 
 export interface Dialect {
   /** The field order for each supported field count. */
-  readonly layouts: readonly (readonly Field[])[];
+  readonly layouts: readonly (readonly CronField[])[];
   /** The field count, for error messages. */
   readonly count: string;
   /** Whether Quartz rules apply: Sunday is 1, and `?` and wraparound ranges such as FRI-MON are allowed. */
@@ -24,8 +24,8 @@ export interface Dialect {
   readonly utcOnly: boolean;
 }
 
-const FIVE_FIELDS: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week"];
-const FIELDS_WITH_SECONDS: readonly Field[] = [
+const FIVE_FIELDS: readonly CronField[] = ["minute", "hour", "day of month", "month", "day of week"];
+const FIELDS_WITH_SECONDS: readonly CronField[] = [
   "second",
   "minute",
   "hour",
@@ -33,8 +33,15 @@ const FIELDS_WITH_SECONDS: readonly Field[] = [
   "month",
   "day of week",
 ];
-const FIELDS_WITH_YEAR: readonly Field[] = ["minute", "hour", "day of month", "month", "day of week", "year"];
-const SEVEN_FIELDS: readonly Field[] = [
+const FIELDS_WITH_YEAR: readonly CronField[] = [
+  "minute",
+  "hour",
+  "day of month",
+  "month",
+  "day of week",
+  "year",
+];
+const SEVEN_FIELDS: readonly CronField[] = [
   "second",
   "minute",
   "hour",
@@ -70,36 +77,42 @@ export const DIALECTS: Readonly<Record<ScheduleDialect, Dialect>> = {
 };
 
 /** Converts the fields to a croner expression, with seconds first and the year last, if present. */
-export function toCroner(dialect: Dialect, names: readonly Field[], fields: readonly string[]): string {
-  const translated = fields.map((field, i) =>
+export function toCronerExpression(
+  dialect: Dialect,
+  names: readonly CronField[],
+  fields: readonly string[],
+): string {
+  const translatedFields = fields.map((field, i) =>
     dialect.quartz
       ? translateQuartz(names[i] ?? "year", field.toUpperCase())
       : translateCron(names[i] ?? "year", field),
   );
-  if (names.at(-1) !== "year") return translated.join(" ");
-  const seconds = names[0] === "second" ? [] : ["0"];
-  return [...seconds, ...translated].join(" ").replace(/^0 (.*) \*$/, "$1");
+  if (names.at(-1) !== "year") return translatedFields.join(" ");
+  const secondsPrefix = names[0] === "second" ? [] : ["0"];
+  return [...secondsPrefix, ...translatedFields].join(" ").replace(/^0 (.*) \*$/, "$1");
 }
 
-export interface Expression {
+export interface CronExpression {
   readonly dialect: ScheduleDialect;
   readonly fields: readonly string[];
   /** The fields' names in order. Empty for a nickname such as `@daily`. */
-  readonly names: readonly Field[];
+  readonly names: readonly CronField[];
   /** From a prefix such as `CRON_TZ=Europe/Berlin`, which QStash and Kubernetes use. */
   readonly timeZone: string | undefined;
 }
 
-const MAX_LENGTH = 256;
+const MAX_EXPRESSION_LENGTH = 256;
 
 /**
  * @param dialect - If `undefined`, it's detected from the expression, falling back to cron(8).
  * @throws HoldfastError `invalid-argument` for an invalid or ambiguous expression.
  */
-export function readExpression(schedule: unknown, dialect: ScheduleDialect | undefined): Expression {
+export function readExpression(schedule: unknown, dialect: ScheduleDialect | undefined): CronExpression {
   if (dialect !== undefined) checkOneOf("dialect", dialect, Object.keys(DIALECTS));
-  if (typeof schedule !== "string" || schedule.length === 0 || schedule.length > MAX_LENGTH)
-    throw invalid(`schedule must be a cron expression of 1 to ${MAX_LENGTH} characters, such as 0 2 * * *.`);
+  if (typeof schedule !== "string" || schedule.length === 0 || schedule.length > MAX_EXPRESSION_LENGTH)
+    throw invalid(
+      `schedule must be a cron expression of 1 to ${MAX_EXPRESSION_LENGTH} characters, such as 0 2 * * *.`,
+    );
   const [, zone, text = ""] = /^(?:(?:CRON_)?TZ=(\S+) )?(.*)$/.exec(normalizeText(schedule)) ?? [];
   if (/^(rate\(|at\(|@every |@reboot$)/i.test(text))
     throw invalid(
@@ -112,7 +125,7 @@ export function readExpression(schedule: unknown, dialect: ScheduleDialect | und
   return { dialect: resolvedDialect, fields, names, timeZone: zone };
 }
 
-function getFieldNames({ layouts, count }: Dialect, fields: readonly string[]): readonly Field[] {
+function getFieldNames({ layouts, count }: Dialect, fields: readonly string[]): readonly CronField[] {
   const names = layouts.find(({ length }) => length === fields.length);
   if (!names)
     throw invalid(
@@ -134,25 +147,26 @@ function detectDialect(fields: readonly string[]): ScheduleDialect {
     questionMarkIndexes.every((i) => i === 2 || i === 4)
   )
     return "aws";
-  if (fields.length === 7 && (questionMarkIndexes.length > 0 || !hasNumberedDays(fields[5] ?? "")))
+  if (fields.length === 7 && (questionMarkIndexes.length > 0 || !hasNumericWeekdays(fields[5] ?? "")))
     return "quartz";
-  const days = fields.at(-1) ?? "";
-  if (questionMarkIndexes.length > 0 && hasNumberedDays(days)) throw ambiguousDaysError(days);
+  const weekdayField = fields.at(-1) ?? "";
+  if (questionMarkIndexes.length > 0 && hasNumericWeekdays(weekdayField))
+    throw ambiguousDaysError(weekdayField);
   return "cron";
 }
 
-export function hasNumberedDays(days: string): boolean {
-  return /\d/.test(days.replace(/[#/]\d+/g, ""));
+export function hasNumericWeekdays(weekdayField: string): boolean {
+  return /\d/.test(weekdayField.replace(/[#/]\d+/g, ""));
 }
 
-export function ambiguousDaysError(days: string): Error {
-  const oneBasedDays = translateQuartz(WEEKDAY, days);
+export function ambiguousDaysError(weekdayField: string): Error {
+  const oneBasedDays = translateQuartz(WEEKDAY_FIELD, weekdayField);
   const zeroBasedDays = translateQuartz(
-    WEEKDAY,
-    days.replace(/(?<![#/])\d/g, (day) => String((Number(day) % 7) + 1)),
+    WEEKDAY_FIELD,
+    weekdayField.replace(/(?<![#/])\d/g, (day) => String((Number(day) % 7) + 1)),
   );
   return invalid(
-    `schedule has ambiguous weekdays: ${days} means ${zeroBasedDays} in cron, but ${oneBasedDays} for Cloudflare, Deno, AWS and Quartz. ` +
+    `schedule has ambiguous weekdays: ${weekdayField} means ${zeroBasedDays} in cron, but ${oneBasedDays} for Cloudflare, Deno, AWS and Quartz. ` +
       "Use day names, or set dialect.",
   );
 }

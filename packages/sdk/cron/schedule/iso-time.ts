@@ -38,18 +38,21 @@ export function parseTime(input: string): number | undefined {
       throw invalid(`occurrence ${text} has an unknown time format: write it like 2026-11-21T02:00:00Z.`);
     return undefined;
   }
-  const [, year, dash, month, day, separator, hour, minute = "00", second = "00", fraction = "", zone] =
+  const [, year, dateDash, month, day, separator, hour, minute = "00", second = "00", fraction = "", zone] =
     parts;
   // "20261121 02" is an ID.
-  if (!dash && separator === " ") return undefined;
+  if (!dateDash && separator === " ") return undefined;
   if (zone === undefined)
     throw invalid(`occurrence ${text} has no time zone: add Z for UTC, or an offset such as +01:00.`);
   const date = `${year}-${month}-${day}`;
   if (!isValidDate(date)) throw invalidTimeError(text);
-  const ms = fraction.slice(0, 3).padEnd(3, "0");
-  const [, hours, minutes = "00"] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? [];
-  const offset = hours === undefined ? "Z" : `${hours}:${minutes}`;
-  return checkTimestamp(Date.parse(`${date}T${hour}:${minute}:${second}.${ms}${offset}`), text);
+  const millisecondDigits = fraction.slice(0, 3).padEnd(3, "0");
+  const [, offsetHours, offsetMinutes = "00"] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? [];
+  const offset = offsetHours === undefined ? "Z" : `${offsetHours}:${offsetMinutes}`;
+  return checkTimestamp(
+    Date.parse(`${date}T${hour}:${minute}:${second}.${millisecondDigits}${offset}`),
+    text,
+  );
 }
 
 function checkTimestamp(ms: number, text: string): number {

@@ -6,7 +6,7 @@ import type { JobTask } from "./occurrence.ts";
 // - Prerelease 3 and earlier kept the seconds that a scheduler added to a time.
 
 /** The only format that prerelease 1 recognized as a time. It treated all others as IDs. */
-const LEGACY_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
+const LEGACY_TIME_PATTERN = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
 
 /**
  * Returns the names those builds used for `task`, if they differ.
@@ -20,7 +20,7 @@ export function legacyTask(
   inputOccurrence: Date | string = task.occurrence,
 ): JobTask | undefined {
   const occurrence =
-    typeof inputOccurrence === "string" && !LEGACY_TIME.test(inputOccurrence)
+    typeof inputOccurrence === "string" && !LEGACY_TIME_PATTERN.test(inputOccurrence)
       ? inputOccurrence
       : new Date(inputOccurrence).toISOString();
   return job === task.job && occurrence === task.occurrence ? undefined : { job, occurrence };

@@ -19,11 +19,11 @@ export interface JobTask {
  *
  * @throws HoldfastError `invalid-argument` if it's invalid or in the future.
  */
-export function parseOccurrence(input: Date | string, latestMs: number): Occurrence {
-  const scheduledAt = readTime(input);
-  if (scheduledAt === undefined) return { id: checkId(input as string), scheduledAt };
+export function parseOccurrence(input: Date | string, latestAllowedMs: number): Occurrence {
+  const scheduledAt = readScheduledTime(input);
+  if (scheduledAt === undefined) return { id: checkOccurrenceId(input as string), scheduledAt };
   const id = new Date(scheduledAt).toISOString();
-  if (scheduledAt > latestMs)
+  if (scheduledAt > latestAllowedMs)
     throw invalid(
       `occurrence ${id} is in the future according to this machine's clock; pass the run's scheduled time.`,
     );
@@ -31,7 +31,7 @@ export function parseOccurrence(input: Date | string, latestMs: number): Occurre
 }
 
 /** Returns the time in milliseconds, or `undefined` for an ID. */
-function readTime(input: unknown): number | undefined {
+function readScheduledTime(input: unknown): number | undefined {
   if (input instanceof Date) {
     const ms = input.getTime();
     if (!Number.isSafeInteger(ms) || ms < 0) throw invalid("occurrence must be a valid Date after 1970.");
@@ -42,7 +42,7 @@ function readTime(input: unknown): number | undefined {
   return parseTime(input);
 }
 
-function checkId(input: string): string {
+function checkOccurrenceId(input: string): string {
   const id = input.normalize("NFC").trim();
   if (!/^[^\p{Cc}\p{Cs}]+$/u.test(id)) throw invalidOccurrenceError();
   return id;
@@ -59,7 +59,7 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
 }
 
 /** Processes tick at different times, so only `lockAtLeastForMs` catches duplicates. */
-export function occurrenceOfTick(wallMs: number): Occurrence {
+export function intervalJobOccurrence(wallMs: number): Occurrence {
   return { id: `tick ${new Date(wallMs).toISOString()}`, scheduledAt: undefined };
 }
 

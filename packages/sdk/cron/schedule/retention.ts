@@ -11,10 +11,12 @@ const RETAINED_OCCURRENCES = 5;
 export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: number): number {
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
   const { max } = TASK_LIMITS.keepForMs;
-  const last = timesBetween(schedule, scheduledAt, scheduledAt + max, RETAINED_OCCURRENCES)[
+  const lastRetainedTime = timesBetween(schedule, scheduledAt, scheduledAt + max, RETAINED_OCCURRENCES)[
     RETAINED_OCCURRENCES - 1
   ];
-  return last === undefined ? max : Math.max(last - scheduledAt, MIN_OCCURRENCE_KEEP_MS);
+  return lastRetainedTime === undefined
+    ? max
+    : Math.max(lastRetainedTime - scheduledAt, MIN_OCCURRENCE_KEEP_MS);
 }
 
 /**
@@ -26,7 +28,7 @@ export function listingRetentionMs(run: Pick<BeginAsk, "schedule" | "timeZone" |
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
   // A run identified by an ID has no scheduled time to measure from, so use the schedule's first interval. It doesn't
   // matter which interval is used.
-  const from = run.scheduledAt ?? schedule.after(0) ?? 0;
-  const untilNextMs = (schedule.after(from) ?? from) - from;
-  return untilNextMs + HISTORY_RETENTION_MS;
+  const baseTime = run.scheduledAt ?? schedule.after(0) ?? 0;
+  const intervalMs = (schedule.after(baseTime) ?? baseTime) - baseTime;
+  return intervalMs + HISTORY_RETENTION_MS;
 }

@@ -1,13 +1,13 @@
 import { invalid } from "../../core/errors.ts";
 import {
   ambiguousDaysError,
+  type CronExpression,
   DIALECTS,
-  type Expression,
-  hasNumberedDays,
+  hasNumericWeekdays,
   readExpression,
   runtimeDialect,
   type ScheduleDialect,
-  toCroner,
+  toCronerExpression,
 } from "./expression.ts";
 import { createScheduledTimes, type ScheduledTimes } from "./scheduled-times.ts";
 import { checkZone } from "./time-zone.ts";
@@ -49,14 +49,14 @@ const MAX_CACHED_SCHEDULES = 100;
 export function parseSchedule(schedule: string, options: ScheduleOptions = {}): Schedule {
   const expression = resolveExpression(schedule, options);
   const timeZone = chooseZone(expression, options.timeZone);
-  const key = JSON.stringify([expression, timeZone]);
-  const result = scheduleCache.get(key) ?? createSchedule(expression, timeZone);
-  if (!scheduleCache.has(key) && scheduleCache.size >= MAX_CACHED_SCHEDULES) scheduleCache.clear();
-  scheduleCache.set(key, result);
-  return result;
+  const cacheKey = JSON.stringify([expression, timeZone]);
+  const parsedSchedule = scheduleCache.get(cacheKey) ?? createSchedule(expression, timeZone);
+  if (!scheduleCache.has(cacheKey) && scheduleCache.size >= MAX_CACHED_SCHEDULES) scheduleCache.clear();
+  scheduleCache.set(cacheKey, parsedSchedule);
+  return parsedSchedule;
 }
 
-function createSchedule(expression: Expression, timeZone: string): Schedule {
+function createSchedule(expression: CronExpression, timeZone: string): Schedule {
   const { text, times } = compileExpression(expression, timeZone);
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)
@@ -66,13 +66,13 @@ function createSchedule(expression: Expression, timeZone: string): Schedule {
 }
 
 /** Returns `undefined` on failure, because a newer version may have written the schedule. */
-export function parseStoredSchedule(stored: {
+export function parseStoredSchedule(storedFields: {
   readonly schedule: string | null;
   readonly timeZone: string | null;
 }): Schedule | undefined {
-  if (stored.schedule === null) return undefined;
+  if (storedFields.schedule === null) return undefined;
   try {
-    return parseSchedule(stored.schedule, { timeZone: stored.timeZone ?? "UTC" });
+    return parseSchedule(storedFields.schedule, { timeZone: storedFields.timeZone ?? "UTC" });
   } catch {
     return undefined;
   }
@@ -86,19 +86,22 @@ export function parseStoredSchedule(stored: {
 function resolveExpression(
   schedule: string,
   { dialect, timeZone, identifiedBy }: ScheduleOptions,
-): Expression {
+): CronExpression {
   const expression = readExpression(schedule, dialect);
-  const days = expression.fields[4] ?? "";
+  const weekdayField = expression.fields[4] ?? "";
   const isStandardCron = expression.dialect === "cron" && expression.fields.length === 5;
   if (dialect !== undefined || !isStandardCron || timeZone !== undefined || expression.timeZone !== undefined)
     return expression;
-  const builtInDialect = hasNumberedDays(days) ? runtimeDialect() : undefined;
+  const builtInDialect = hasNumericWeekdays(weekdayField) ? runtimeDialect() : undefined;
   if (!builtInDialect) return expression;
-  if (!identifiedBy) throw ambiguousDaysError(days);
+  if (!identifiedBy) throw ambiguousDaysError(weekdayField);
   return identifiedBy === "time" ? readExpression(schedule, builtInDialect) : expression;
 }
 
-function chooseZone({ dialect, timeZone: prefixZone }: Expression, optionZone: string | undefined): string {
+function chooseZone(
+  { dialect, timeZone: prefixZone }: CronExpression,
+  optionZone: string | undefined,
+): string {
   const zone = checkZone(optionZone ?? prefixZone ?? "UTC");
   if (optionZone !== undefined && prefixZone !== undefined && checkZone(prefixZone) !== zone)
     throw invalid(`schedule has the time zone ${prefixZone}, but timeZone is ${zone}: set only one of them.`);
@@ -108,17 +111,18 @@ function chooseZone({ dialect, timeZone: prefixZone }: Expression, optionZone: s
 }
 
 function compileExpression(
-  expression: Expression,
+  expression: CronExpression,
   timeZone: string,
 ): { text: string; times: ScheduledTimes } {
   const { dialect, fields, names } = expression;
   const compile = (fieldValues: readonly string[]) => {
-    const text = names.length === 0 ? fieldValues.join(" ") : toCroner(DIALECTS[dialect], names, fieldValues);
+    const text =
+      names.length === 0 ? fieldValues.join(" ") : toCronerExpression(DIALECTS[dialect], names, fieldValues);
     return { text, times: createScheduledTimes(text, timeZone, dialect === "aws" ? "aws" : "cron") };
   };
   try {
     const { text, times } = compile(fields);
-    return { text: storedText(dialect, fields, text), times };
+    return { text: toStoredExpression(dialect, fields, text), times };
   } catch {
     if (names.length === 0)
       throw invalid(
@@ -132,13 +136,13 @@ function compileExpression(
  * Returns the stored form, which can be parsed without a dialect. `cron(…)` marks AWS expressions, which have a year
  * and their own rules for clock changes.
  */
-function storedText(dialect: ScheduleDialect, fields: readonly string[], text: string): string {
+function toStoredExpression(dialect: ScheduleDialect, fields: readonly string[], text: string): string {
   return dialect === "aws" ? `cron(${fields.join(" ")})` : text.replace(/^0 ((?:\S+ ){5}\S+)$/, "cron($1)");
 }
 
 /** Finds the invalid field by testing each one alone. The parser's own error refers to translated values. */
 function describeInvalidField(
-  { fields, names }: Expression,
+  { fields, names }: CronExpression,
   compile: (fields: readonly string[]) => unknown,
 ): string {
   for (const [i, field] of fields.entries()) {
@@ -151,12 +155,21 @@ function describeInvalidField(
   return "its fields contradict each other";
 }
 
-/** Returns up to `max` scheduled times after `from`, through `to`. */
-export function timesBetween(schedule: Schedule, from: number, to: number, max: number): number[] {
+/** Returns up to `maxCount` scheduled times after `afterMs`, through `throughMs`. */
+export function timesBetween(
+  schedule: Schedule,
+  afterMs: number,
+  throughMs: number,
+  maxCount: number,
+): number[] {
   const times: number[] = [];
-  for (let at = schedule.after(from); at !== undefined && at <= to; at = schedule.after(at)) {
-    if (times.length === max) break;
-    times.push(at);
+  for (
+    let time = schedule.after(afterMs);
+    time !== undefined && time <= throughMs;
+    time = schedule.after(time)
+  ) {
+    if (times.length === maxCount) break;
+    times.push(time);
   }
   return times;
 }

@@ -12,7 +12,7 @@ export interface ScheduledTimes {
 export type DstRule = "cron" | "aws";
 
 /** `L-3` is three days before the last day of the month. `L-3W` is the nearest weekday to that. */
-const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
+const DAYS_BEFORE_LAST_PATTERN = /^L-(\d|[12]\d|30)(W?)$/i;
 
 /**
  * Accepts a nickname or an expression in croner's syntax.
@@ -21,15 +21,15 @@ const BEFORE_LAST_DAY = /^L-(\d|[12]\d|30)(W?)$/i;
  */
 export function createScheduledTimes(text: string, timeZone: string, dstRule: DstRule): ScheduledTimes {
   const fields = text.split(" ");
-  const dayField = fields.length === 5 ? 2 : 3;
-  const days = fields[dayField]?.split(",") ?? [];
-  if (!days.some((day) => BEFORE_LAST_DAY.test(day))) return cronerTimes(text, timeZone, dstRule);
+  const dayFieldIndex = fields.length === 5 ? 2 : 3;
+  const days = fields[dayFieldIndex]?.split(",") ?? [];
+  if (!days.some((day) => DAYS_BEFORE_LAST_PATTERN.test(day))) return cronerTimes(text, timeZone, dstRule);
   // Croner can't count from the end of a month, so build one expression per month length with explicit days.
   const timesByMonthLength = new Map<number, ScheduledTimes>();
   for (const monthLength of [28, 29, 30, 31]) {
     const explicitDays = days.flatMap((day) => resolveDayOfMonth(day, monthLength)).join(",");
     if (explicitDays === "") continue;
-    const expression = fields.map((field, i) => (i === dayField ? explicitDays : field)).join(" ");
+    const expression = fields.map((field, i) => (i === dayFieldIndex ? explicitDays : field)).join(" ");
     timesByMonthLength.set(monthLength, cronerTimes(expression, timeZone, dstRule));
   }
   return combineByMonthLength(timesByMonthLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
@@ -37,7 +37,7 @@ export function createScheduledTimes(text: string, timeZone: string, dstRule: Ds
 
 /** Converts `L-3` to a day number, or drops it if the month is too short. Other days are unchanged. */
 function resolveDayOfMonth(day: string, monthLength: number): string[] {
-  const [, daysBefore, nearestWeekday] = BEFORE_LAST_DAY.exec(day) ?? [];
+  const [, daysBefore, nearestWeekday] = DAYS_BEFORE_LAST_PATTERN.exec(day) ?? [];
   if (daysBefore === undefined) return [day];
   return monthLength > Number(daysBefore) ? [`${monthLength - Number(daysBefore)}${nearestWeekday}`] : [];
 }
@@ -45,21 +45,26 @@ function resolveDayOfMonth(day: string, monthLength: number): string[] {
 function cronerTimes(text: string, timezone: string, dstRule: DstRule): ScheduledTimes {
   const pattern = text.startsWith("@") ? text : asFixedTimes(text, dstRule === "aws");
   // A fixed offset is much faster than a named zone, and the Workers free plan allows 10 ms of CPU time.
-  const zone = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
-  const cron = new Cron(pattern, { ...zone, mode: "auto", fixedTimeRule: "no-wildcard", paused: true });
+  const zoneOptions = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
+  const cron = new Cron(pattern, {
+    ...zoneOptions,
+    mode: "auto",
+    fixedTimeRule: "no-wildcard",
+    paused: true,
+  });
   // When the clocks skip a scheduled time, croner moves it to the end of the gap, but EventBridge omits it. A moved
   // time no longer matches the pattern.
-  const isOmitted = (at: Date) => dstRule === "aws" && !cron.match(at);
+  const isSkippedByDst = (date: Date) => dstRule === "aws" && !cron.match(date);
   return {
     after(ms) {
-      let next = cron.nextRun(new Date(ms));
-      while (next && isOmitted(next)) next = cron.nextRun(next);
-      return next?.getTime();
+      let nextRun = cron.nextRun(new Date(ms));
+      while (nextRun && isSkippedByDst(nextRun)) nextRun = cron.nextRun(nextRun);
+      return nextRun?.getTime();
     },
     atOrBefore(ms) {
-      let [last] = cron.previousRuns(1, new Date(ms + 1));
-      while (last && isOmitted(last)) [last] = cron.previousRuns(1, last);
-      return last?.getTime();
+      let [previousRun] = cron.previousRuns(1, new Date(ms + 1));
+      while (previousRun && isSkippedByDst(previousRun)) [previousRun] = cron.previousRuns(1, previousRun);
+      return previousRun?.getTime();
     },
   };
 }
@@ -78,22 +83,22 @@ function combineByMonthLength(
   }
   return {
     after(ms) {
-      let from = ms;
-      for (let months = 0; months < MAX_MONTHS_SEARCHED; months++) {
-        const { end, times } = monthAt(from + 1);
-        const next = times?.after(from);
-        if (next !== undefined && next < end) return next;
-        from = end - 1;
+      let searchFromMs = ms;
+      for (let monthsSearched = 0; monthsSearched < MAX_MONTHS_SEARCHED; monthsSearched++) {
+        const { end, times } = monthAt(searchFromMs + 1);
+        const nextRun = times?.after(searchFromMs);
+        if (nextRun !== undefined && nextRun < end) return nextRun;
+        searchFromMs = end - 1;
       }
       return undefined;
     },
     atOrBefore(ms) {
-      let to = ms;
-      for (let months = 0; months < MAX_MONTHS_SEARCHED; months++) {
-        const { start, times } = monthAt(to);
-        const last = times?.atOrBefore(to);
-        if (last !== undefined && last >= start) return last;
-        to = start - 1;
+      let searchToMs = ms;
+      for (let monthsSearched = 0; monthsSearched < MAX_MONTHS_SEARCHED; monthsSearched++) {
+        const { start, times } = monthAt(searchToMs);
+        const previousRun = times?.atOrBefore(searchToMs);
+        if (previousRun !== undefined && previousRun >= start) return previousRun;
+        searchToMs = start - 1;
       }
       return undefined;
     },
@@ -112,18 +117,19 @@ function asFixedTimes(text: string, expandWildcards: boolean): string {
   return fields.map((field, i) => (i > hourIndex ? field : expandField(field, i))).join(" ");
 }
 
-const STEP_RANGE = /(\d+)-(\d+)\/(\d+)/g;
+const STEP_RANGE_PATTERN = /(\d+)-(\d+)\/(\d+)/g;
 
 /**
  * Expands `0-59/15` to `0,15,30,45`. During clock changes, cron(8) treats both forms as fixed times. Croner does so
  * only for the list, and treats the step form as an interval.
  */
 function expandSteps(field: string): string {
-  return field.replace(STEP_RANGE, (match, from: string, to: string, stepText: string) => {
-    const [first, last, step] = [Number(from), Number(to), Number(stepText)];
-    if (step === 0 || last < first || last > 59) return match;
-    return Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, i) => first + i * step).join(
-      ",",
-    );
+  return field.replace(STEP_RANGE_PATTERN, (match, startText: string, endText: string, stepText: string) => {
+    const [firstValue, lastValue, step] = [Number(startText), Number(endText), Number(stepText)];
+    if (step === 0 || lastValue < firstValue || lastValue > 59) return match;
+    return Array.from(
+      { length: Math.floor((lastValue - firstValue) / step) + 1 },
+      (_, i) => firstValue + i * step,
+    ).join(",");
   });
 }

@@ -5,7 +5,7 @@ import { normalizeText } from "./normalize.ts";
 const SHORT_IANA_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;
 
 /** Suggestions for abbreviations. Platforms read some of them differently: BST as Bangladesh, AST as Alaska. */
-const SUGGESTIONS: Readonly<Record<string, string>> = {
+const ZONE_SUGGESTIONS: Readonly<Record<string, string>> = {
   AEST: "Australia/Sydney or Australia/Brisbane",
   AST: "America/Halifax or Asia/Riyadh",
   BST: "Europe/London",
@@ -27,7 +27,7 @@ export function checkZone(timeZone: unknown): string {
   if (timeZone === "UTC") return timeZone;
   const zone = typeof timeZone === "string" ? normalizeText(timeZone) : "";
   if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_IANA_NAMES.test(zone)) {
-    const suggestion = SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
+    const suggestion = ZONE_SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
     throw invalid(`timeZone ${zone} is an abbreviation, not an IANA time zone: use ${suggestion}.`);
   }
   try {

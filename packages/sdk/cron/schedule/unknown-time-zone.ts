@@ -17,32 +17,37 @@ const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
  * Returns a separate occurrence for a delivery that may have been fired in another time zone. Without one, the delivery
- * would be skipped as a duplicate of `latest`. The occurrence has no scheduled time, because in the default zone, the
+ * would be skipped as a duplicate of `latestScheduledAt`. The occurrence has no scheduled time, because in the default zone, the
  * job isn't due at that time.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,
   nowMs: number,
-  latest: number,
+  latestScheduledAt: number,
   skewMs: number | undefined,
 ): Occurrence | undefined {
   const triggerTime = deriveTriggerTime(schedule, nowMs, skewMs);
-  if (triggerTime <= latest || !mayCollideInOtherZone(schedule, triggerTime, latest)) return undefined;
+  if (triggerTime <= latestScheduledAt || !mayCollideInOtherZone(schedule, triggerTime, latestScheduledAt))
+    return undefined;
   return { id: new Date(triggerTime).toISOString(), scheduledAt: undefined };
 }
 
 /**
  * Whether there's a time zone in which the schedule would fire at `triggerTime`, and in which the delivery before that one
- * would already have been attributed to `latest`.
+ * would already have been attributed to `latestScheduledAt`.
  */
-function mayCollideInOtherZone(schedule: Schedule, triggerTime: number, latest: number): boolean {
+function mayCollideInOtherZone(schedule: Schedule, triggerTime: number, latestScheduledAt: number): boolean {
   const nearbyTimes = timesBetween(schedule, triggerTime - DAY_MS, triggerTime + DAY_MS, MAX_NEARBY_TIMES);
   return nearbyTimes.some((time, i) => {
-    const previous = nearbyTimes[i - 1];
+    const previousTime = nearbyTimes[i - 1];
     const offsetMs = triggerTime - time;
     // A delivery that's exactly an hour early also counts. When the other zone's clocks go forward, an on-time delivery
     // appears an hour early and collides with the previous delivery.
     if (offsetMs === -HOUR_MS) return true;
-    return previous !== undefined && offsetMs % ZONE_STEP_MS === 0 && previous + offsetMs >= latest;
+    return (
+      previousTime !== undefined &&
+      offsetMs % ZONE_STEP_MS === 0 &&
+      previousTime + offsetMs >= latestScheduledAt
+    );
   });
 }

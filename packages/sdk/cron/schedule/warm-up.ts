@@ -1,12 +1,12 @@
-import { matchTime } from "./derive-time.ts";
+import { matchScheduledTime } from "./derive-time.ts";
 import { parseSchedule, parseStoredSchedule } from "./schedule.ts";
 
 /**
  * Parses a schedule the way a Cron Trigger invocation does. V8 compiles croner's methods and each pattern on first use.
  * Doing that at Worker startup keeps it out of the first invocation's 10 ms CPU budget.
  */
-export function warmUpSchedules(): void {
+export function warmUpScheduleParser(): void {
   const schedule = parseSchedule("*/30 3 * * *", { dialect: "cloudflare" });
   parseStoredSchedule({ schedule: schedule.text, timeZone: schedule.timeZone });
-  matchTime(schedule, Date.UTC(2026, 0, 1, 3, 30, 1));
+  matchScheduledTime(schedule, Date.UTC(2026, 0, 1, 3, 30, 1));
 }

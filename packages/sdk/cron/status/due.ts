@@ -6,10 +6,10 @@ import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
 // Shared rules that keep job status, `cron.missed`, and `onMissed` consistent.
 
 /** Number of history entries needed to compute status, including skipped deliveries. */
-export const RECENT_RUNS = 12;
+export const RECENT_RUN_COUNT = 12;
 
 /** How far the scheduler's clock may be ahead of the server's. */
-const SKEW_MS = 5000;
+const MAX_CLOCK_SKEW_MS = 5000;
 
 export function hasStarted(run: RunRecord): boolean {
   return run.state !== "skipped";
@@ -18,18 +18,19 @@ export function hasStarted(run: RunRecord): boolean {
 export function allowedDelayMs(history: JobHistory, schedule = parseStoredSchedule(history)): number {
   const { missedAfterMs, runs } = history;
   if (missedAfterMs) return missedAfterMs;
-  const latest = runs.find(hasStarted);
-  const recentRuns = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
+  const latestRun = runs.find(hasStarted);
+  const recentRuns = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUN_COUNT || run === latestRun));
   // Runs identified by an ID count toward the delay only if no recent run has a scheduled time. If one does, the runs
   // with an ID were started manually, so they say nothing about the scheduler's delay.
   const scheduleForIdRuns = recentRuns.every(({ scheduledAt }) => scheduledAt === null)
     ? parseStoredSchedule(history)
     : undefined;
-  const allowedMs = recentRuns.map((run) => {
-    const at = run.scheduledAt ?? scheduleForIdRuns?.atOrBefore(effectiveRunTime(run)) ?? run.startedAt;
-    return allowanceMs(at, run.startedAt - at, schedule);
+  const delayAllowancesMs = recentRuns.map((run) => {
+    const scheduledTime =
+      run.scheduledAt ?? scheduleForIdRuns?.atOrBefore(effectiveRunTime(run)) ?? run.startedAt;
+    return delayAllowanceMs(scheduledTime, run.startedAt - scheduledTime, schedule);
   });
-  return Math.max(MINUTE_MS, ...allowedMs);
+  return Math.max(MINUTE_MS, ...delayAllowancesMs);
 }
 
 /**
@@ -37,13 +38,13 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStoredSchedu
  * schedule interval. The cap exists because the run might have been manual, and a larger allowance would hide a stopped
  * scheduler. For the same reason, this returns 0 for a run that's a full interval late.
  */
-function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined): number {
+function delayAllowanceMs(scheduledTime: number, delayMs: number, schedule: Schedule | undefined): number {
   // One minute is always allowed, so most runs can skip the schedule search.
   if (2 * delayMs <= MINUTE_MS || delayMs > MAX_TYPICAL_DELAY_MS) return 0;
-  const adjacentTimes = [schedule?.atOrBefore(at - 1), schedule?.after(at)].filter(
+  const adjacentTimes = [schedule?.atOrBefore(scheduledTime - 1), schedule?.after(scheduledTime)].filter(
     (time) => time !== undefined,
   );
-  const intervalMs = Math.min(...adjacentTimes.map((time) => Math.abs(time - at)));
+  const intervalMs = Math.min(...adjacentTimes.map((time) => Math.abs(time - scheduledTime)));
   return delayMs < intervalMs ? Math.min(2 * delayMs, intervalMs) : 0;
 }
 
@@ -55,7 +56,7 @@ export function effectiveRunTime({
   scheduledAt,
   startedAt,
 }: Pick<RunRecord, "scheduledAt" | "startedAt">): number {
-  return scheduledAt ?? startedAt + SKEW_MS;
+  return scheduledAt ?? startedAt + MAX_CLOCK_SKEW_MS;
 }
 
 /**

@@ -2,13 +2,13 @@ import type { RunOptions } from "../../core/store/store.ts";
 import { checkKnown, checkWhole } from "../../core/validate.ts";
 import { newerFormatError } from "../../runs/commands/replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
-import type { Context } from "../../runs/context.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { checkJob, TASK_LIMITS } from "../../runs/validate.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import { type JobTask, parseOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
-  { commands }: Context,
+  { commands }: RunsClientContext,
   name: string,
   options: { readonly limit?: number } = {},
 ): Promise<readonly RunRecord[]> {
@@ -23,7 +23,7 @@ export async function readHistory(
 }
 
 export async function readOccurrence(
-  context: Context,
+  context: RunsClientContext,
   job: string,
   occurrence: Date | string,
 ): Promise<TaskRecord | null> {
@@ -37,7 +37,7 @@ export async function readOccurrence(
 }
 
 export async function readTaskRecord(
-  { commands }: Context,
+  { commands }: RunsClientContext,
   task: JobTask | undefined,
   options: RunOptions = {},
 ): Promise<TaskRecord | null> {

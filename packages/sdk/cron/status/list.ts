@@ -1,8 +1,8 @@
 import { invalid } from "../../core/errors.ts";
 import { checkKnown } from "../../core/validate.ts";
-import type { Context } from "../../runs/context.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { checkJob, checkText, TASK_LIMITS } from "../../runs/validate.ts";
-import { RECENT_RUNS } from "./due.ts";
+import { RECENT_RUN_COUNT } from "./due.ts";
 import { type JobStatus, jobStatus } from "./status.ts";
 
 /** A page of jobs returned by `cron.status`. */
@@ -20,17 +20,20 @@ export interface StatusOptions {
   readonly cursor?: string | null;
 }
 
-export async function listJobs({ commands }: Context, options: StatusOptions = {}): Promise<StatusPage> {
+export async function listJobs(
+  { commands }: RunsClientContext,
+  options: StatusOptions = {},
+): Promise<StatusPage> {
   const { prefix: inputPrefix = "", cursor } = checkKnown(options, ["prefix", "cursor"], "status option");
   const prefix = typeof inputPrefix === "string" ? inputPrefix.normalize("NFC") : inputPrefix;
   if (prefix !== "") checkText("prefix", prefix, TASK_LIMITS.jobLength);
   if (cursor !== undefined && cursor !== null && !/^[\d.]{1,64}$/.test(cursor))
     throw invalid("cursor must be the one returned with the previous page.");
-  const page = await commands.jobs({ prefix, cursor: cursor ?? "0", limit: RECENT_RUNS }, {});
+  const page = await commands.jobs({ prefix, cursor: cursor ?? "0", limit: RECENT_RUN_COUNT }, {});
   return { jobs: page.jobs.map(jobStatus), cursor: page.cursor === "0" ? null : page.cursor };
 }
 
-export async function removeJob({ commands }: Context, name: string): Promise<boolean> {
+export async function removeJob({ commands }: RunsClientContext, name: string): Promise<boolean> {
   const job = checkJob(name);
   if (!commands.removeJob) throw invalid("cron.remove needs backend.commands.removeJob. Implement it.");
   return commands.removeJob({ job }, {});

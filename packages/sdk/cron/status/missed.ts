@@ -3,7 +3,7 @@ import type { RunOptions } from "../../core/index.ts";
 import { checkKnown, checkMs } from "../../core/validate.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
-import type { Context } from "../../runs/context.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import { parseSchedule, parseStoredSchedule, type Schedule, timesBetween } from "../schedule/schedule.ts";
@@ -36,19 +36,19 @@ export interface MissedOptions {
   readonly graceMs?: number;
 }
 
-const MAX_TIMES = 1000;
+const MAX_CHECKED_TIMES = 1000;
 /** Maximum number of times reported by `onMissed` and `missedTimes`. */
-export const MAX_REPORTED = 100;
+export const MAX_REPORTED_TIMES = 100;
 
 export async function listMissed(
-  context: Context,
+  context: RunsClientContext,
   name: string,
   options: MissedOptions,
 ): Promise<readonly Missed[]> {
   const job = checkJob(name);
   const knownOptions = ["schedule", "timeZone", "dialect", "since", "graceMs"];
   const {
-    schedule: text,
+    schedule: expression,
     since,
     graceMs,
     ...scheduleOptions
@@ -56,21 +56,24 @@ export async function listMissed(
   if (!(since instanceof Date) || Number.isNaN(since.getTime()))
     throw invalid('"since" must be a valid Date.');
   if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
-  const schedule = parseSchedule(text, scheduleOptions);
+  const schedule = parseSchedule(expression, scheduleOptions);
   const now = context.clock.wall();
-  const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_TIMES + 1);
-  if (times.length > MAX_TIMES)
+  const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_CHECKED_TIMES + 1);
+  if (times.length > MAX_CHECKED_TIMES)
     throw invalid(
-      `"since" is too far back: more than ${MAX_TIMES} runs were due after it. Pass a later date.`,
+      `"since" is too far back: more than ${MAX_CHECKED_TIMES} runs were due after it. Pass a later date.`,
     );
   const history = await readWholeHistory(context, job);
   const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));
-  const dueTimes = times.filter((at) => at <= dueUntil);
-  return findMissed(await readRecords(context, job, dueTimes), groupByTime(history.runs, schedule));
+  const dueTimes = times.filter((scheduledTime) => scheduledTime <= dueUntil);
+  return findMissed(
+    await readOccurrenceRecords(context, job, dueTimes),
+    groupByScheduledTime(history.runs, schedule),
+  );
 }
 
 export function readWholeHistory(
-  { commands }: Context,
+  { commands }: RunsClientContext,
   job: string,
   options: RunOptions = {},
 ): Promise<JobHistory> {
@@ -79,35 +82,35 @@ export function readWholeHistory(
 
 type RunsByTime = ReadonlyMap<number | undefined, readonly RunRecord[]>;
 
-export function groupByTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
-  const groups = new Map<number | undefined, RunRecord[]>();
+export function groupByScheduledTime(runs: readonly RunRecord[], schedule: Schedule): RunsByTime {
+  const runsByTime = new Map<number | undefined, RunRecord[]>();
   for (const run of runs) {
     const time = schedule.atOrBefore(effectiveRunTime(run));
-    groups.set(time, [...(groups.get(time) ?? []), run]);
+    runsByTime.set(time, [...(runsByTime.get(time) ?? []), run]);
   }
-  return groups;
+  return runsByTime;
 }
 
 type RecordsByTime = ReadonlyMap<number, TaskRecord | null>;
 
-export async function readRecords(
-  { commands }: Context,
+export async function readOccurrenceRecords(
+  { commands }: RunsClientContext,
   job: string,
   times: readonly number[],
   options: RunOptions = {},
 ): Promise<RecordsByTime> {
-  const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
+  const tasks = times.map((scheduledTime) => ({ job, occurrence: new Date(scheduledTime).toISOString() }));
   const records: (TaskRecord | null)[] = [];
   // Run the scripts sequentially, because concurrent ones would all drain the report's retry budget together.
   for (const batch of chunk(tasks, TASKS_PER_SCRIPT))
     records.push(...(await commands.look({ tasks: batch, results: false }, options)).records);
-  return new Map(times.map((at, i) => [at, records[i] ?? null]));
+  return new Map(times.map((scheduledTime, i) => [scheduledTime, records[i] ?? null]));
 }
 
 export function findMissed(records: RecordsByTime, runsByTime: RunsByTime): readonly Missed[] {
-  return [...records].flatMap(([at, record]) => {
-    const state = missedState(record, runsByTime.get(at) ?? []);
-    const scheduledAt = new Date(at);
+  return [...records].flatMap(([scheduledTime, record]) => {
+    const state = missedState(record, runsByTime.get(scheduledTime) ?? []);
+    const scheduledAt = new Date(scheduledTime);
     return state ? [{ occurrence: scheduledAt.toISOString(), scheduledAt, state }] : [];
   });
 }
@@ -131,15 +134,19 @@ function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Mis
 export function missedTimes(history: JobHistory): readonly Date[] {
   const { runs, now, scheduledSince } = history;
   const schedule = parseStoredSchedule(history);
-  const oldest = runs.at(-1);
-  if (!schedule || !oldest) return [];
-  const deliveriesByTime = groupByTime(runs, schedule);
-  const from = Math.max(scheduledSince ?? 0, oldest.scheduledAt ?? oldest.startedAt);
-  const missed: Date[] = [];
-  let at = schedule.atOrBefore(now - allowedDelayMs(history, schedule));
-  while (at !== undefined && at > from && missed.length < MAX_REPORTED) {
-    if (!deliveriesByTime.has(at)) missed.push(new Date(at));
-    at = schedule.atOrBefore(at - 1);
+  const oldestRun = runs.at(-1);
+  if (!schedule || !oldestRun) return [];
+  const deliveriesByTime = groupByScheduledTime(runs, schedule);
+  const lookbackLimitAt = Math.max(scheduledSince ?? 0, oldestRun.scheduledAt ?? oldestRun.startedAt);
+  const missedDates: Date[] = [];
+  let scheduledTime = schedule.atOrBefore(now - allowedDelayMs(history, schedule));
+  while (
+    scheduledTime !== undefined &&
+    scheduledTime > lookbackLimitAt &&
+    missedDates.length < MAX_REPORTED_TIMES
+  ) {
+    if (!deliveriesByTime.has(scheduledTime)) missedDates.push(new Date(scheduledTime));
+    scheduledTime = schedule.atOrBefore(scheduledTime - 1);
   }
-  return missed;
+  return missedDates;
 }

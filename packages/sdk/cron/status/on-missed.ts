@@ -1,6 +1,6 @@
 import type { RunOptions } from "../../core/index.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import type { Context } from "../../runs/context.ts";
+import type { RunsClientContext } from "../../runs/context.ts";
 import { TASK_LIMITS } from "../../runs/validate.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 import { HISTORY_RETENTION_MS } from "../schedule/retention.ts";
@@ -8,10 +8,10 @@ import { type Schedule, timesBetween } from "../schedule/schedule.ts";
 import { effectiveRunTime, hasStarted } from "./due.ts";
 import {
   findMissed,
-  groupByTime,
-  MAX_REPORTED,
+  groupByScheduledTime,
+  MAX_REPORTED_TIMES,
   type Missed,
-  readRecords,
+  readOccurrenceRecords,
   readWholeHistory,
 } from "./missed.ts";
 
@@ -28,37 +28,37 @@ const RETRY_WINDOW_MS = 20_000;
 const MAX_FAILED_TRIES = 8;
 
 /** Builds the report for a run with a scheduled time. `previousAt` is the latest earlier time with a recorded start. */
-export async function missedBetween(
-  context: Context,
+export async function findMissedBetween(
+  context: RunsClientContext,
   job: string,
   schedule: Schedule,
   [previousAt, currentAt]: readonly [number, number],
 ): Promise<readonly Missed[]> {
-  const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
+  const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED_TIMES + 1);
   const retryWindow = createRetryWindow();
-  const records = await readRecords(context, job, times, retryWindow);
+  const records = await readOccurrenceRecords(context, job, times, retryWindow);
   // Usually `times` holds only the previous run's time, and that run succeeded. Then there's no need to read the
   // history.
   if (findMissed(records, new Map()).length === 0) return [];
 
   const history = await readWholeHistory(context, job, retryWindow);
   const { runs, scheduledSince } = history;
-  const previous = records.get(previousAt);
+  const previousRecord = records.get(previousAt);
   const earlierRuns = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
     // Ignore runs that started after the run for `previousAt`. They started out of order, so they made no report.
-    return hadThisSchedule && startedAt <= (previous?.startedAt ?? previousAt);
+    return hadThisSchedule && startedAt <= (previousRecord?.startedAt ?? previousAt);
   });
   // If the previous time has no record left, it's too old to judge and isn't reported.
-  const from = findReportStart(history, schedule, earlierRuns, previous ? previousAt : previousAt + 1);
-  const candidates = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
-  return findMissedAmong(context, job, schedule, runs, candidates, retryWindow);
+  const from = findReportStart(history, schedule, earlierRuns, previousRecord ? previousAt : previousAt + 1);
+  const candidateTimes = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
+  return findMissedAmong(context, job, schedule, runs, candidateTimes, retryWindow);
 }
 
 /** Builds the report for a run with an ID. The store has no scheduled time for it, so gaps come from the history. */
-export async function missedBeforeIdRun(
-  context: Context,
+export async function findMissedForIdRun(
+  context: RunsClientContext,
   { job, occurrence }: JobTask,
   attempt: number,
   schedule: Schedule,
@@ -67,19 +67,21 @@ export async function missedBeforeIdRun(
   const history = await readWholeHistory(context, job, retryWindow);
   const { runs, scheduledSince } = history;
   const startedRuns = runs.filter(hasStarted);
-  const index = startedRuns.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
-  const [current, previous] = [startedRuns[index], startedRuns[index + 1]];
+  const currentIndex = startedRuns.findIndex(
+    (run) => run.occurrence === occurrence && run.attempt === attempt,
+  );
+  const [currentRun, previousRun] = [startedRuns[currentIndex], startedRuns[currentIndex + 1]];
   // If the previous run had a scheduled time, this run is manual, so leave the report to the next scheduled run.
-  if (!current || (previous && previous.scheduledAt !== null)) return [];
-  const since = scheduledSince ?? 0;
+  if (!currentRun || (previousRun && previousRun.scheduledAt !== null)) return [];
+  const scheduleStartAt = scheduledSince ?? 0;
   const earlierRuns = startedRuns
-    .slice(index + 1)
-    .filter((run) => run.scheduledAt === null && effectiveRunTime(run) >= since);
-  const currentAt = scheduledTimeOf(current, schedule);
+    .slice(currentIndex + 1)
+    .filter((run) => run.scheduledAt === null && effectiveRunTime(run) >= scheduleStartAt);
+  const currentAt = scheduledTimeOf(currentRun, schedule);
   const from = findReportStart(history, schedule, earlierRuns, currentAt);
-  const previousAt = previous ? scheduledTimeOf(previous, schedule) : currentAt;
-  const candidates = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
-  return findMissedAmong(context, job, schedule, runs, candidates, retryWindow);
+  const previousAt = previousRun ? scheduledTimeOf(previousRun, schedule) : currentAt;
+  const candidateTimes = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
+  return findMissedAmong(context, job, schedule, runs, candidateTimes, retryWindow);
 }
 
 /**
@@ -92,25 +94,26 @@ function timesToReport(
   { from, previousAt, currentAt }: Record<"from" | "previousAt" | "currentAt", number>,
 ): number[] {
   // One extra, because the first time may have succeeded.
-  const max = MAX_REPORTED + 1;
-  const timesSince = (at: number) => timesBetween(schedule, Math.max(at, from) - 1, currentAt - 1, max);
+  const maxTimes = MAX_REPORTED_TIMES + 1;
+  const timesSince = (time: number) =>
+    timesBetween(schedule, Math.max(time, from) - 1, currentAt - 1, maxTimes);
   const startedTimes = earlierRuns
     .map((run) => scheduledTimeOf(run, schedule))
-    .filter((at) => at > from && at < currentAt);
-  return [...new Set([...timesSince(previousAt), ...startedTimes, ...timesSince(from)])].slice(0, max);
+    .filter((time) => time > from && time < currentAt);
+  return [...new Set([...timesSince(previousAt), ...startedTimes, ...timesSince(from)])].slice(0, maxTimes);
 }
 
 async function findMissedAmong(
-  context: Context,
+  context: RunsClientContext,
   job: string,
   schedule: Schedule,
   runs: readonly RunRecord[],
   times: readonly number[],
   retryWindow: RunOptions,
 ): Promise<readonly Missed[]> {
-  const records = await readRecords(context, job, times, retryWindow);
-  return findMissed(records, groupByTime(runs, schedule))
-    .slice(0, MAX_REPORTED)
+  const records = await readOccurrenceRecords(context, job, times, retryWindow);
+  return findMissed(records, groupByScheduledTime(runs, schedule))
+    .slice(0, MAX_REPORTED_TIMES)
     .sort((a, b) => +a.scheduledAt - +b.scheduledAt);
 }
 
@@ -132,12 +135,16 @@ function findReportStart(
   history: JobHistory,
   schedule: Schedule,
   earlierRuns: readonly RunRecord[],
-  knownAt: number,
+  knownStartAt: number,
 ): number {
   const timesOf = (runs: readonly RunRecord[]) => runs.map((run) => scheduledTimeOf(run, schedule));
   const reportedTimes = timesOf(earlierRuns.filter((run) => !hasCrashed(run)));
   if (reportedTimes.length > 0) return Math.max(...reportedTimes);
-  return Math.min(knownAt, ...timesOf(earlierRuns), firstScheduledTime(history, schedule) ?? knownAt);
+  return Math.min(
+    knownStartAt,
+    ...timesOf(earlierRuns),
+    firstScheduledTime(history, schedule) ?? knownStartAt,
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import { DAY_MS, MAX_EARLY_MS } from "../../runs/validate.ts";
+import { DAY_MS, MAX_EARLY_START_MS } from "../../runs/validate.ts";
 import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
 import { allowedDelayMs, effectiveRunTime, hasStarted, showsSuccess } from "./due.ts";
 
@@ -31,22 +31,24 @@ export interface JobStatus {
 /** Computes a job's status from its history. */
 export function jobStatus(history: JobHistory & { readonly job: string }): JobStatus {
   const { job, schedule, timeZone, lastSucceededAt, runs, now } = history;
-  const times = parseStoredSchedule(history);
+  const parsedSchedule = parseStoredSchedule(history);
   const latestRun = runs.find(hasStarted);
-  const runState = latestRun ? readState(latestRun, now) : stateWithoutRuns(history);
-  const dueAt = times?.atOrBefore(now - allowedDelayMs(history, times));
-  const uncoveredAt =
-    times && runState !== "running" ? findFirstUncoveredTime(history, times, dueAt) : undefined;
-  const overdue = dueAt !== undefined && uncoveredAt !== undefined && uncoveredAt <= dueAt;
+  const runState = latestRun ? effectiveRunState(latestRun, now) : stateWithoutRuns(history);
+  const dueAt = parsedSchedule?.atOrBefore(now - allowedDelayMs(history, parsedSchedule));
+  const firstUnsuccessfulAt =
+    parsedSchedule && runState !== "running"
+      ? firstTimeWithoutSuccess(history, parsedSchedule, dueAt)
+      : undefined;
+  const overdue = dueAt !== undefined && firstUnsuccessfulAt !== undefined && firstUnsuccessfulAt <= dueAt;
   return {
     job,
     schedule,
     timeZone,
     latest: runs[0] ?? null,
     lastSucceededAt: toDate(lastSucceededAt),
-    nextAt: toDate(times?.after(now)),
+    nextAt: toDate(parsedSchedule?.after(now)),
     overdue,
-    overdueSince: overdue ? toDate(uncoveredAt) : null,
+    overdueSince: overdue ? toDate(firstUnsuccessfulAt) : null,
     state: overdue ? stateOfDueTime(history, dueAt) : runState,
     error: findError(history),
   };
@@ -57,14 +59,14 @@ function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["st
   const run = runs.find(
     (entry) => hasStarted(entry) && effectiveRunTime(entry) >= dueAt && hasPlausibleTime(entry, now),
   );
-  return run ? readState(run, now) : "missed";
+  return run ? effectiveRunState(run, now) : "missed";
 }
 
 function hasPlausibleTime(run: RunRecord, now: number): boolean {
-  return effectiveRunTime(run) <= now + MAX_EARLY_MS;
+  return effectiveRunTime(run) <= now + MAX_EARLY_START_MS;
 }
 
-function readState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
+function effectiveRunState({ state, startedAt }: RunRecord, now: number): JobStatus["state"] {
   if (state === "skipped") return null;
   // Runs last at most a day, so an older one must have crashed.
   return state === "running" && now - startedAt >= DAY_MS ? "abandoned" : state;
@@ -82,46 +84,51 @@ function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: Job
 }
 
 /** Returns the earliest time in the current schedule that no successful run covers. That time may be in the future. */
-function findFirstUncoveredTime(
+function firstTimeWithoutSuccess(
   history: JobHistory,
-  times: Schedule,
+  parsedSchedule: Schedule,
   dueAt: number | undefined,
 ): number | undefined {
   const { scheduledSince = null } = history;
-  const first = scheduledSince === null ? undefined : times.atOrBefore(scheduledSince);
-  const coveredUntil = findCoveredUntil(history);
-  if (coveredUntil === undefined) return first ?? dueAt;
-  const next = times.after(coveredUntil);
-  return next === undefined ? undefined : Math.max(next, first ?? 0);
+  const firstScheduledAt = scheduledSince === null ? undefined : parsedSchedule.atOrBefore(scheduledSince);
+  const succeededThrough = findSucceededThrough(history);
+  if (succeededThrough === undefined) return firstScheduledAt ?? dueAt;
+  const nextScheduledAt = parsedSchedule.after(succeededThrough);
+  return nextScheduledAt === undefined ? undefined : Math.max(nextScheduledAt, firstScheduledAt ?? 0);
 }
 
 /** Returns the time through which successful runs cover the schedule, if any. */
-function findCoveredUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
+function findSucceededThrough({
+  runs,
+  lastSucceededAt,
+  succeededUntil,
+  now,
+}: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
   // Legacy: prerelease 3 and earlier record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
   // history entries have the scheduled time, so rely on those as far back as they go.
-  const recordedUntil =
+  const recordedSuccessUntil =
     succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
   const successfulRuns = runs.filter((run) => showsSuccess(run) && hasPlausibleTime(run, now));
-  return Math.max(recordedUntil, ...successfulRuns.map(effectiveRunTime));
+  return Math.max(recordedSuccessUntil, ...successfulRuns.map(effectiveRunTime));
 }
 
 /** Returns the job's error, or `null` if it isn't failing. */
 function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobHistory): string | null {
   const succeededAt = lastSucceededAt ?? 0;
-  const isRecorded = (lastFailedAt ?? 0) > succeededAt;
-  if (isRecorded && lastError) return lastError;
+  const hasRecordedFailure = (lastFailedAt ?? 0) > succeededAt;
+  if (hasRecordedFailure && lastError) return lastError;
   // Also search the history, because the job record can miss failures. A crash isn't recorded there until the next run
   // starts under the job's lock, and prerelease 1 recorded no failures there.
-  const endedRuns = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
+  const endedRuns = runs.filter((run) => hasStarted(run) && effectiveRunState(run, now) !== "running");
   const failures = endedRuns.filter((run, i) => {
     // The time of a crash is unknown, so the crash counts as resolved only if a run that started later succeeded.
     const hasLaterSuccess = endedRuns.slice(0, i).some(({ state }) => state === "succeeded");
-    const at = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
+    const failedAt = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
     // History order breaks ties within a millisecond.
-    return run.state !== "succeeded" && (at > succeededAt || (at === succeededAt && i === 0));
+    return run.state !== "succeeded" && (failedAt > succeededAt || (failedAt === succeededAt && i === 0));
   });
-  if (!isRecorded && failures.length === 0) return null;
+  if (!hasRecordedFailure && failures.length === 0) return null;
   const fallbackMessage =
     failures[0]?.state === "failed" ? "a run failed without an error" : "a run was cut off";
   return failures.find(({ error }) => error)?.error ?? fallbackMessage;

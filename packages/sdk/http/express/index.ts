@@ -9,7 +9,7 @@ export { idempotentRun } from "../run.ts";
 type Request = IncomingMessage & ParsedRequest;
 
 /** Passing these to `next` skips the rest of a route or router. They aren't errors. */
-const SKIP_SIGNALS: readonly unknown[] = ["route", "router"];
+const SKIP_ROUTE_VALUES: readonly unknown[] = ["route", "router"];
 
 /**
  * Wraps an Express 4 or 5 handler or router to run once per `Idempotency-Key`. It has the same rules and options as
@@ -42,7 +42,7 @@ export function idempotent<Handler extends NodeHandler>(
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
 
   // Returns its promise so an outer wrapper can tell when the handler finishes.
-  function wrapped(
+  function wrappedHandler(
     request: Request,
     response: ServerResponse,
     next: (error?: unknown) => void,
@@ -53,12 +53,12 @@ export function idempotent<Handler extends NodeHandler>(
       response,
       headers: response.getHeaders(),
       hasTimedOut: () => false,
-      async callHandler(handlerResponse, forward) {
+      async callHandler(handlerResponse, forwardToNext) {
         await handler(request, handlerResponse, (error?: unknown) =>
-          forward(SKIP_SIGNALS.includes(error) ? undefined : error, () => next(error)),
+          forwardToNext(SKIP_ROUTE_VALUES.includes(error) ? undefined : error, () => next(error)),
         );
       },
     }).catch((error: unknown) => next(error || new Error("The handler rejected without an error.")));
   }
-  return wrapped as Handler;
+  return wrappedHandler as Handler;
 }

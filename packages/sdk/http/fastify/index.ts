@@ -48,7 +48,7 @@ export function idempotent<Handler extends NodeHandler>(
   checkHandler(handler);
   const guard = createGuard<[Request, Reply]>("idempotent", options);
 
-  async function wrapped(this: unknown, request: Request, reply: Reply): Promise<unknown> {
+  async function wrappedHandler(this: unknown, request: Request, reply: Reply): Promise<unknown> {
     const payload = await handleOnNode(guard, {
       args: [request, reply],
       request: request.raw,
@@ -66,7 +66,7 @@ export function idempotent<Handler extends NodeHandler>(
     if (payload === undefined && isSendSkipped && idempotentRun(request)) reply.send();
     return payload;
   }
-  return wrapped as Handler;
+  return wrappedHandler as Handler;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import type { Platform } from "../connection.ts";
+import type { PlatformContext } from "../connection.ts";
 
 /** The handler's arguments with a plain copy of the request, without any framework additions. */
 export type WithPlainRequest<Args extends unknown[]> = Args extends [{ readonly url: string }, ...infer Rest]
@@ -35,7 +35,7 @@ export function withRequest<Args extends unknown[]>([firstArg, ...rest]: Args, r
 }
 
 /** A Worker passes `(request, env, ctx)`. Other platforms have `waitUntil` in another argument. */
-export function platformOf(args: readonly unknown[]): Platform {
+export function platformOf(args: readonly unknown[]): PlatformContext {
   const context = args.find(isExecutionContext);
   const [, env, thirdArg] = args;
   return {

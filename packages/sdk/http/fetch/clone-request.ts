@@ -1,20 +1,20 @@
 import { invalid } from "../../core/errors.ts";
-import { cloneOf } from "../../runs/results/clone.ts";
-import { type Bytes, readUpTo } from "../bodies.ts";
-import { bodyTooLarge } from "../request.ts";
+import { cloneAndRetain } from "../../runs/results/clone.ts";
+import { type Bytes, readBodyUpTo } from "../bodies.ts";
+import { bodyTooLargeProblem } from "../request.ts";
 
 // Holdfast reads only clones, so that the handler gets the framework's original request and the framework gets the
-// handler's original response. `correctEncoding` is the one exception.
+// handler's original response. `fixEncodingHeaders` is the one exception.
 
 /** @throws Problem 413 if the body exceeds `maxBytes`; HoldfastError `invalid-argument` if it was already read. */
-export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {
+export async function readBodyBytes(request: Request, maxBytes: number): Promise<Bytes> {
   if (request.bodyUsed)
     throw invalid(
       "idempotent: the request body was already read. To read it before the handler, use request.clone().",
     );
-  const body = await readUpTo(cloneOf(request).body, maxBytes);
+  const body = await readBodyUpTo(cloneAndRetain(request).body, maxBytes);
   if ("whole" in body) return body.whole;
-  throw bodyTooLarge(maxBytes);
+  throw bodyTooLargeProblem(maxBytes);
 }
 
 /**
@@ -23,5 +23,5 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Byt
  */
 export async function copyRequest(request: Request, maxBytes: number): Promise<Request> {
   const { url, method, headers } = request;
-  return new Request(url, { method, headers: [...headers], body: await readBytes(request, maxBytes) });
+  return new Request(url, { method, headers: [...headers], body: await readBodyBytes(request, maxBytes) });
 }

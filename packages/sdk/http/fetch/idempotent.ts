@@ -1,13 +1,13 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { correctEncoding } from "../fetched-response.ts";
+import { fixEncodingHeaders } from "../fetched-response.ts";
 import { checkHandler, createGuard } from "../idempotency.ts";
-import { findInnerRequest, recordResponse, supersede } from "../nesting.ts";
+import { findInnerRequest, recordResponseOrigin, supersedeClaims } from "../nesting.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { describeBody } from "../request.ts";
-import { setRun } from "../run.ts";
+import { setRequestRun } from "../run.ts";
 import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./arguments.ts";
-import { copyRequest, readBytes } from "./clone-request.ts";
+import { copyRequest, readBodyBytes } from "./clone-request.ts";
 import { trackHandler } from "./track-handler.ts";
 
 /**
@@ -60,15 +60,15 @@ export function idempotent<
       request,
       args,
       platform: platformOf(args),
-      readBody: async ({ unread }) => describeBody(request, await readBytes(request, unread)),
+      readBody: async ({ unread }) => describeBody(request, await readBodyBytes(request, unread)),
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
       start(run, rules, claim) {
-        setRun(request, run);
+        setRequestRun(request, run);
         handlerResponse = callHandler();
         return trackHandler(handlerResponse, rules, run.signal, (result) => {
-          const innerRequest = findInnerRequest(result, guard, request);
-          if (innerRequest === "a copy") supersede(claim);
-          return innerRequest !== undefined;
+          const innerRequestKind = findInnerRequest(result, guard, request);
+          if (innerRequestKind === "a copy") supersedeClaims(claim);
+          return innerRequestKind !== undefined;
         });
       },
     }).catch((error: unknown) => {
@@ -78,9 +78,11 @@ export function idempotent<
     if (outcome === "unguarded") return callHandler();
     const response =
       outcome === "answered"
-        ? (handlerResponse ?? callHandler()).then((resolved) => correctEncoding(resolved, request.signal))
+        ? (handlerResponse ?? callHandler()).then((resolvedResponse) =>
+            fixEncodingHeaders(resolvedResponse, request.signal),
+          )
         : Promise.resolve(outcome);
-    const recordOrigin = (result: unknown) => recordResponse(result, guard, request);
+    const recordOrigin = (result: unknown) => recordResponseOrigin(result, guard, request);
     response.then(recordOrigin, recordOrigin);
     return response;
   };

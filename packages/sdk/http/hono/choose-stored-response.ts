@@ -1,10 +1,20 @@
 import type { Context } from "hono";
 import { copyResponse, isChunked } from "../../core/calls/fetched-body.ts";
-import { cloneOf } from "../../runs/results/clone.ts";
-import { isStream } from "../bodies.ts";
-import { correctEncoding } from "../fetched-response.ts";
-import { hasOwnStatus, type StoredOutcome, type StoreRules, shouldReleaseKey } from "../remember.ts";
-import { INTERRUPTED, readResponse, type StorageOptions, type StoredResponse } from "../stored-response.ts";
+import { cloneAndRetain } from "../../runs/results/clone.ts";
+import { isStreamingResponse } from "../bodies.ts";
+import { fixEncodingHeaders } from "../fetched-response.ts";
+import {
+  hasOwnStatus,
+  type ResponseStorageRules,
+  type StoredOutcome,
+  shouldReleaseKey,
+} from "../remember.ts";
+import {
+  INTERRUPTED_RESPONSE,
+  readResponse,
+  type StorageOptions,
+  type StoredResponse,
+} from "../stored-response.ts";
 import { isRefusalBeforeHandler, Refusal } from "./rejection.ts";
 import { splitBody } from "./split-body.ts";
 import { discardBody, withEndTracking } from "./tracking/body-end.ts";
@@ -21,7 +31,7 @@ interface StoreDecision {
 }
 
 /** For sending `c.res` while its body is still being stored. */
-interface EarlySend {
+interface EarlySendControl {
   readonly allow: () => void;
   readonly stored: Promise<void>;
 }
@@ -30,13 +40,13 @@ interface EarlySend {
 export async function chooseWhatToStore(
   c: Context,
   outcome: HandlerOutcome,
-  rules: StoreRules,
+  rules: ResponseStorageRules,
   lostSignal: AbortSignal,
-  earlySend: EarlySend,
+  earlySend: EarlySendControl,
 ): Promise<StoreDecision> {
   const decision = await chooseResponse(c, outcome, rules, lostSignal, earlySend);
-  const isForeignError = hasOwnStatus(outcome.error) && !isHttpException(outcome.error);
-  return decision.stored && isForeignError
+  const hasExternalErrorStatus = hasOwnStatus(outcome.error) && !isHttpException(outcome.error);
+  return decision.stored && hasExternalErrorStatus
     ? { ...decision, stored: { ...decision.stored, mayHaveWorked: true } }
     : decision;
 }
@@ -44,37 +54,50 @@ export async function chooseWhatToStore(
 async function chooseResponse(
   c: Context,
   outcome: HandlerOutcome,
-  rules: StoreRules,
+  rules: ResponseStorageRules,
   lostSignal: AbortSignal,
-  earlySend: EarlySend,
+  earlySend: EarlySendControl,
 ): Promise<StoreDecision> {
   if (isRefusalBeforeHandler(outcome.error)) return { stored: undefined };
-  const isSent = !outcome.isPreempted && !outcome.hasRejected;
-  if (wasNothingDone(outcome, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
-  if (!isSent) return { stored: await readHandlerResponse(outcome, rules, lostSignal) };
+  const isHandlerResponseSent = !outcome.isPreempted && !outcome.hasRejected;
+  if (wasNothingDone(outcome, rules) && !(isHandlerResponseSent && c.res.status < 400))
+    return { stored: undefined };
+  if (!isHandlerResponseSent) return { stored: await readHandlerResponse(outcome, rules, lostSignal) };
   // There's no response to store: either `lockRoute` lost its lock and discarded it, or nothing produced one.
-  if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
+  if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost"))
+    return { stored: INTERRUPTED_RESPONSE };
   try {
     const response = c.res;
-    const corrected = await correctEncoding(response, lostSignal);
+    const correctedResponse = await fixEncodingHeaders(response, lostSignal);
     // Servers send compressed bodies in chunks, so this may be a short result to replay or a stream that must not wait.
-    if (c.res === response && corrected.body && isChunked(corrected) && !isStream(corrected)) {
-      const { toSend, toStore } = splitBody(withEndTracking(corrected.body), earlySend.stored);
-      replaceWithCopy(c, copyResponse(corrected, { body: toSend, head: corrected }));
+    if (
+      c.res === response &&
+      correctedResponse.body &&
+      isChunked(correctedResponse) &&
+      !isStreamingResponse(correctedResponse)
+    ) {
+      const { bodyToSend, bodyToStore } = splitBody(
+        withEndTracking(correctedResponse.body),
+        earlySend.stored,
+      );
+      replaceWithCopy(c, copyResponse(correctedResponse, { body: bodyToSend, head: correctedResponse }));
       earlySend.allow();
-      return { stored: await readCopy(new Response(toStore, corrected), rules) };
+      return { stored: await readResponseCopy(new Response(bodyToStore, correctedResponse), rules) };
     }
-    const { stored, unread } = await readResponse(corrected, rules, withEndTracking);
+    const { stored, unread } = await readResponse(correctedResponse, rules, withEndTracking);
     // A timeout responded while the body was being read.
     if (c.res !== response) return { stored: await drainIfNotStored(stored, unread, lostSignal) };
     if (unread !== response) replaceWithCopy(c, unread);
     return { stored };
   } catch (bodyError) {
-    return { stored: INTERRUPTED, bodyError };
+    return { stored: INTERRUPTED_RESPONSE, bodyError };
   }
 }
 
-function wasNothingDone({ handlerFailure, mayStillRun }: HandlerOutcome, rules: StoreRules): boolean {
+function wasNothingDone(
+  { handlerFailure, mayStillRun }: HandlerOutcome,
+  rules: ResponseStorageRules,
+): boolean {
   return handlerFailure !== undefined && !mayStillRun && shouldReleaseKey(handlerFailure, rules);
 }
 
@@ -87,20 +110,20 @@ async function readHandlerResponse(
   const { handlerResponse, isPreempted } = outcome;
   // Don't store the handler's response if a middleware error is the only reason that the client didn't get it. The
   // middleware may have thrown in order to withhold the response.
-  if (handlerResponse === undefined || !isPreempted) return INTERRUPTED;
+  if (handlerResponse === undefined || !isPreempted) return INTERRUPTED_RESPONSE;
   try {
     return await drainIfNotStored(
-      await readCopy(cloneOf(handlerResponse), options),
+      await readResponseCopy(cloneAndRetain(handlerResponse), options),
       handlerResponse,
       lostSignal,
     );
   } catch {
-    return INTERRUPTED;
+    return INTERRUPTED_RESPONSE;
   }
 }
 
-async function readCopy(copy: Response, options: StorageOptions): Promise<StoredResponse> {
-  const { stored, unread } = await readResponse(copy, options, withEndTracking);
+async function readResponseCopy(responseCopy: Response, options: StorageOptions): Promise<StoredResponse> {
+  const { stored, unread } = await readResponse(responseCopy, options, withEndTracking);
   // Cancel the copy, or it would buffer everything read from the original.
   unread.body?.cancel().catch(() => {});
   return stored;
@@ -111,11 +134,11 @@ async function readCopy(copy: Response, options: StorageOptions): Promise<Stored
  * otherwise stall.
  */
 async function drainIfNotStored(
-  stored: StoredResponse,
+  storedResponse: StoredResponse,
   response: Response,
   lostSignal: AbortSignal,
 ): Promise<StoredResponse> {
-  if (!("notKept" in stored)) return stored;
+  if (!("notKept" in storedResponse)) return storedResponse;
   await discardBody(response, lostSignal);
-  return INTERRUPTED;
+  return INTERRUPTED_RESPONSE;
 }

@@ -1,7 +1,7 @@
 import type { Context, Env } from "hono";
 import type { Store } from "../../core/index.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
-import type { ConnectionOptions, Platform } from "../connection.ts";
+import type { ConnectionOptions, PlatformContext } from "../connection.ts";
 
 /** The store for the middleware's state. */
 export interface StoreOptions<E extends Env> extends Pick<ConnectionOptions<[]>, "namespace" | "waitUntil"> {
@@ -20,7 +20,7 @@ export type DefaultStoreOptions<E extends Env> = Omit<ConnectionOptions<[c: Cont
   readonly store?: never;
 };
 
-export function platformOf(c: Context): Platform {
+export function platformOf(c: Context): PlatformContext {
   // Outside Workers, `c.env` holds server objects instead of environment variables.
   return { env: isWorkerd() ? c.env : undefined, waitUntil: waitUntilOf(c) };
 }

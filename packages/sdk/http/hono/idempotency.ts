@@ -3,9 +3,9 @@ import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 import { createGuard, type Guard } from "../idempotency.ts";
-import { findInnerRequest, recordResponse } from "../nesting.ts";
+import { findInnerRequest, recordResponseOrigin } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
-import { type IdempotentRun, setRun } from "../run.ts";
+import { type IdempotentRun, setRequestRun } from "../run.ts";
 import { withheldResponse } from "../stored-response.ts";
 import { afterBufferWindow } from "../time-limit.ts";
 import { chooseWhatToStore } from "./choose-stored-response.ts";
@@ -68,61 +68,61 @@ export function idempotency<E extends Env = Env>(
 
   return async (contextOrView, next) => {
     try {
-      return await handle(guard, unwrapContext(contextOrView) as unknown as Context<E>, next);
+      return await handleRequest(guard, unwrapContext(contextOrView) as unknown as Context<E>, next);
     } catch (error) {
       throw error instanceof Refusal ? error.describedBy(options.documentation) : asRefusal(error);
     }
   };
 }
 
-async function handle<E extends Env>(
+async function handleRequest<E extends Env>(
   guard: Guard<[c: Context<E>]>,
   c: Context<E>,
   next: Next,
 ): Promise<Response | undefined> {
-  const variables = c as unknown as Context<{ Variables: IdempotencyVariables }>;
+  const typedContext = c as unknown as Context<{ Variables: IdempotencyVariables }>;
   const hadResponse = c.finalized;
   let tracker: HandlerTracker | undefined;
-  let choice: { readonly bodyError?: unknown } = {};
+  let storeDecision: { readonly bodyError?: unknown } = {};
 
   const outcome = await guard({
     request: c.req.raw,
     args: [c],
     platform: platformOf(c),
-    enclosingRun: variables.get("idempotency"),
+    enclosingRun: typedContext.get("idempotency"),
     readBody: (limits) => readBody(c, limits),
     hasResponded: () => c.finalized && !hadResponse,
     start(run, rules) {
-      variables.set("idempotency", run);
-      setRun(c.req.raw, run);
+      typedContext.set("idempotency", run);
+      setRequestRun(c.req.raw, run);
       const inheritedHeaders = readHeaders(c);
       tracker = trackHandler(c, next);
-      const [sendable, stored] = [withResolvers(), withResolvers()];
-      const earlySend = { allow: sendable.resolve, stored: stored.promise };
-      const verdict = tracker.ended.then(async (end) => {
+      const [readyToSend, responseStored] = [withResolvers(), withResolvers()];
+      const earlySend = { allow: readyToSend.resolve, stored: responseStored.promise };
+      const verdict = tracker.ended.then(async (handlerOutcome) => {
         const isFromOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
         const decision = await chooseWhatToStore(
           c,
-          end,
+          handlerOutcome,
           { ...rules, inheritedHeaders },
           run.signal,
           earlySend,
         );
-        choice = decision;
+        storeDecision = decision;
         return isFromOtherRoute && decision.stored ? withheldResponse(decision.stored) : decision.stored;
       });
-      const responseDue = Promise.race([tracker.respondedEarly, afterBufferWindow(sendable.promise)]);
-      return { verdict, responseDue, onStored: stored.resolve, abandon: () => void dropResponse(c) };
+      const responseDue = Promise.race([tracker.respondedEarly, afterBufferWindow(readyToSend.promise)]);
+      return { verdict, responseDue, onStored: responseStored.resolve, abandon: () => void dropResponse(c) };
     },
   });
   if (typeof outcome !== "string") {
     const response = c.finalized ? outcome : withUpstreamHeaders(c, outcome);
-    recordResponse(response, guard, c.req.raw);
+    recordResponseOrigin(response, guard, c.req.raw);
     return response;
   }
-  await (outcome === "unguarded" ? next() : tracker?.returned);
-  if ("bodyError" in choice) throw choice.bodyError;
-  if (tracker && c.finalized) recordResponse(c.res, guard, c.req.raw);
+  await (outcome === "unguarded" ? next() : tracker?.nextSettled);
+  if ("bodyError" in storeDecision) throw storeDecision.bodyError;
+  if (tracker && c.finalized) recordResponseOrigin(c.res, guard, c.req.raw);
   return undefined;
 }
 

@@ -118,7 +118,7 @@ export function lockRoute<E extends Env = Env>(
       if (disconnectedResponse) return disconnectedResponse;
       throw refusalBeforeHandler(problemFor(error, "held"));
     }
-    const release = releaseOnce(c, lease);
+    const release = createReleaseOnce(c, lease);
     // An upstream timeout responded while this request was waiting. The client will retry.
     if (c.finalized && !hadResponse) {
       await release();
@@ -157,7 +157,7 @@ async function handleUnderLock(
     await release();
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
-  const { respondedEarly, ended, returned } = tracker;
+  const { respondedEarly, ended, nextSettled } = tracker;
   // Used when the handler's response isn't sent under the lock. If there's no way to tell when the work ends, the lock
   // is held for `maxHoldMs`.
   async function releaseWithoutSending(): Promise<void> {
@@ -187,13 +187,13 @@ async function handleUnderLock(
   // handler's response only after this middleware returns.
   if (!outcome || outcome.isPreempted) {
     void releaseWithoutSending();
-    return returned;
+    return nextSettled;
   }
   // In these cases, the response can't be sent under the lock. The last case happens when an upstream timeout returns
   // after the handler: Hono sends the handler's response immediately, so `c.res` is already taken.
   if (outcome.hasRejected || outcome.mayStillRun || isBodyInUse(c.res)) {
     await waitBriefly(releaseWithoutSending());
-    return returned;
+    return nextSettled;
   }
   try {
     const lostSignal = actualLossSignal(lease);
@@ -207,12 +207,12 @@ async function handleUnderLock(
 
 function createLocksResolver<E extends Env>(options: LockRouteOptions<E>): (c: Context<E>) => RouteLocks {
   if (options.store !== undefined || !("locks" in options)) {
-    const client = createClientResolver(
+    const getClient = createClientResolver(
       "lockRoute",
       options as ConnectionOptions<[c: Context<E>]>,
       createMutexesFor,
     );
-    return (c) => client([c], platformOf(c));
+    return (c) => getClient([c], platformOf(c));
   }
   const { locks } = options;
   if (typeof locks === "function") return locks;
@@ -224,18 +224,18 @@ function createLocksResolver<E extends Env>(options: LockRouteOptions<E>): (c: C
 }
 
 /** Keeps the request alive until the lock is released or lost, because the request's timers renew the lease. */
-function releaseOnce(c: Context, lease: Lease): () => Promise<void> {
-  const ended = withResolvers();
-  const markEnded = () => ended.resolve();
-  waitUntilOf(c)?.(ended.promise);
-  let released: Promise<void> | undefined;
+function createReleaseOnce(c: Context, lease: Lease): () => Promise<void> {
+  const lockEnded = withResolvers();
+  const markLockEnded = () => lockEnded.resolve();
+  waitUntilOf(c)?.(lockEnded.promise);
+  let releasePromise: Promise<void> | undefined;
   function endUnlessReleasing(): void {
-    if (!released) markEnded();
+    if (!releasePromise) markLockEnded();
   }
   lease.signal.addEventListener("abort", endUnlessReleasing, { once: true });
   return () => {
     // A failed release continues in the background, or the lease expires.
-    released ??= lease.release().then(markEnded, markEnded);
-    return waitBriefly(released);
+    releasePromise ??= lease.release().then(markLockEnded, markLockEnded);
+    return waitBriefly(releasePromise);
   };
 }

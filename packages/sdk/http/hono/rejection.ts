@@ -28,7 +28,7 @@ export function asRefusal(error: unknown): unknown {
   return error instanceof Problem ? new Refusal(error.code, error.message, error.extras) : error;
 }
 
-const thrownBeforeHandler = new WeakSet<Refusal>();
+const refusalsBeforeHandler = new WeakSet<Refusal>();
 
 /**
  * Like `asRefusal`, for middleware that hasn't called `next`. Marks the error as thrown before the handler ran, so the
@@ -36,12 +36,12 @@ const thrownBeforeHandler = new WeakSet<Refusal>();
  */
 export function refusalBeforeHandler(error: unknown): unknown {
   const refusal = asRefusal(error);
-  if (refusal instanceof Refusal) thrownBeforeHandler.add(refusal);
+  if (refusal instanceof Refusal) refusalsBeforeHandler.add(refusal);
   return refusal;
 }
 
 export function isRefusalBeforeHandler(error: unknown): boolean {
-  return error instanceof Refusal && thrownBeforeHandler.has(error);
+  return error instanceof Refusal && refusalsBeforeHandler.has(error);
 }
 
 /** CORS headers, as set by an outer `cors()`. Without them, browsers don't let the page read any response. */
@@ -53,9 +53,9 @@ const CORS_HEADERS = /^(access-control-.*|vary)$/;
  */
 export function dropResponse(c: Context): Response | undefined {
   if (!c.finalized) return undefined;
-  const dropped = c.res;
+  const droppedResponse = c.res;
   c.res = undefined;
   c.finalized = false;
-  for (const [name, value] of dropped.headers) if (CORS_HEADERS.test(name)) c.header(name, value);
-  return dropped;
+  for (const [name, value] of droppedResponse.headers) if (CORS_HEADERS.test(name)) c.header(name, value);
+  return droppedResponse;
 }

@@ -1,7 +1,13 @@
 import type { Context } from "hono";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Bytes } from "../bodies.ts";
-import { type BodyLimits, bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
+import {
+  type BodyLimits,
+  bodyTooLargeProblem,
+  describeBody,
+  type RequestBody,
+  readFormFields,
+} from "../request.ts";
 import { bufferBody } from "./buffer-body.ts";
 
 /** Later handlers can read the body again. */
@@ -10,13 +16,13 @@ export async function readBody(c: Context, limits: BodyLimits): Promise<RequestB
   // If Hono cached only the parsed form, use its fields. Asking for bytes would make Hono encode the form again, with a
   // different boundary each time.
   if (formData && !arrayBuffer && !text)
-    return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
+    return { bytes: new Uint8Array(), fields: await readFormFields(await formData) };
   const { bodyUsed } = c.req.raw;
   const maxBytes = bodyUsed ? limits.parsed : limits.unread;
   const bytes = bodyUsed ? await readCachedBody(c) : await bufferBody(c, maxBytes);
   if (bytes === undefined || bytes.length > maxBytes) {
     c.req.raw.body?.cancel().catch(() => {});
-    throw bodyTooLarge(maxBytes);
+    throw bodyTooLargeProblem(maxBytes);
   }
   return describeBody(c.req.raw, bytes);
 }

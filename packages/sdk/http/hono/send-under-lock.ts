@@ -2,9 +2,9 @@ import type { Context } from "hono";
 import { abortWith, onAbort } from "../../core/abort.ts";
 import { BodyRelay } from "../../core/calls/body-relay.ts";
 import { copyResponse, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
-import { isStream, readUpTo } from "../bodies.ts";
+import { isStreamingResponse, readBodyUpTo } from "../bodies.ts";
 import { waitBriefly } from "../time-limit.ts";
-import { trackEnd } from "./tracking/body-end.ts";
+import { trackBodyEnd } from "./tracking/body-end.ts";
 import { replaceWithCopy } from "./tracking/context-writes.ts";
 import { isSameResponse } from "./tracking/step-run.ts";
 
@@ -19,7 +19,7 @@ export async function sendUnderLock(
 ): Promise<void> {
   const response = c.res;
   if (response.body === null) return release();
-  const reportEnd = trackEnd(response.body);
+  const reportEnd = trackBodyEnd(response.body);
   const { body, head } = await partsToCopy(response, response.body, lostSignal);
   if (lostSignal.aborted) {
     body.cancel(lostSignal.reason).catch(() => {});
@@ -35,7 +35,7 @@ export async function sendUnderLock(
     onCancel() {
       if (lostSignal.aborted) stopReading();
       else onAbort(lostSignal, stopReading);
-      return waitBriefly(released);
+      return waitBriefly(releasePromise);
     },
   });
   const bufferResponse = () =>
@@ -44,19 +44,22 @@ export async function sendUnderLock(
       throw error;
     });
 
-  if (!isStream(response) && !isChunked(response) && (await bufferResponse())) {
+  if (!isStreamingResponse(response) && !isChunked(response) && (await bufferResponse())) {
     reportEnd("ended");
     lostSignal.throwIfAborted();
     void relay.close();
-    const buffered = await readUpTo(relay.body, MAX_BUFFERED_BYTES);
+    const bufferedBody = await readBodyUpTo(relay.body, MAX_BUFFERED_BYTES);
     await release();
-    return replaceWithCopy(c, new Response("whole" in buffered ? buffered.whole : buffered.longer, head));
+    return replaceWithCopy(
+      c,
+      new Response("whole" in bufferedBody ? bufferedBody.whole : bufferedBody.longer, head),
+    );
   }
-  const released: Promise<void> = relay
+  const releasePromise: Promise<void> = relay
     .readSource(readAbort.signal)
     .finally(() => reportEnd(readAbort.signal.aborted ? "cancelled" : "ended"))
     .finally(release);
-  void released.then(
+  void releasePromise.then(
     () => relay.close(),
     (error: unknown) => relay.fail(error),
   );

@@ -7,17 +7,17 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 export interface AwaitedReply {
   watch(callbacks: readonly unknown[]): unknown[];
   /** Resolves if the handler is still waiting after its response closes, meaning it will never resume. */
-  readonly stalled: Promise<void>;
+  readonly handlerStalled: Promise<void>;
 }
 
-export function trackAwaitedReply(target: ServerResponse): AwaitedReply {
-  const stalled = withResolvers<void>();
+export function trackAwaitedReply(response: ServerResponse): AwaitedReply {
+  const handlerStalled = withResolvers<void>();
 
   function watch(callbacks: readonly unknown[]): unknown[] {
     let hasSettled = false;
-    const scheduleCheck = () => setImmediate(() => hasSettled || stalled.resolve());
-    if (target.closed) scheduleCheck();
-    else target.once("close", scheduleCheck);
+    const scheduleCheck = () => setImmediate(() => hasSettled || handlerStalled.resolve());
+    if (response.closed) scheduleCheck();
+    else response.once("close", scheduleCheck);
     return callbacks.map((callback) => {
       if (typeof callback !== "function") return callback;
       return (value: unknown) => {
@@ -27,5 +27,5 @@ export function trackAwaitedReply(target: ServerResponse): AwaitedReply {
     });
   }
 
-  return { watch, stalled: stalled.promise };
+  return { watch, handlerStalled: handlerStalled.promise };
 }

@@ -3,11 +3,11 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Guard } from "../idempotency.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
-import { idempotentRun, setRun } from "../run.ts";
-import { describeParsedBody, headOf, type ParsedRequest } from "./request.ts";
+import { idempotentRun, setRequestRun } from "../run.ts";
+import { describeParsedBody, type ParsedRequest, toRequestHead } from "./request.ts";
 import { toHeaders } from "./response-head.ts";
-import { bufferResponse, outputOf, send, sendInsteadOfHandler } from "./send.ts";
-import { type NodeCall, type TrackedNodeHandler, trackHandler } from "./track-handler.ts";
+import { bindOutputMethods, bufferResponse, sendInsteadOfHandler, sendResponse } from "./send.ts";
+import { type NodeHandlerCall, type TrackedNodeHandler, trackHandler } from "./track-handler.ts";
 
 /** A handler whose types are inferred from its route, so no framework has to be imported. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types
@@ -18,8 +18,8 @@ export type NodeOptions<Handler extends NodeHandler> = IdempotentOptions<
   [request: Parameters<Handler>[0], response: Parameters<Handler>[1]]
 >;
 
-export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
-  extends Omit<NodeCall<Args[1]>, "given"> {
+export interface NodeRouteCall<Args extends readonly [ParsedRequest, object]>
+  extends Omit<NodeHandlerCall<Args[1]>, "given"> {
   readonly args: Args;
   /** Headers set before the handler runs. */
   readonly headers: OutgoingHttpHeaders;
@@ -31,49 +31,50 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
  */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
-  { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,
+  { args, request, response, headers, callHandler, hasTimedOut }: NodeRouteCall<Args>,
 ): Promise<unknown> {
-  const [parsedRequest, given] = args;
-  const head = headOf(request, parsedRequest.originalUrl ?? request.url ?? "/", response);
-  const output = outputOf(response);
-  const started = withResolvers<unknown>();
-  let tracked: TrackedNodeHandler | undefined;
+  const [parsedRequest, frameworkResponse] = args;
+  const requestHead = toRequestHead(request, parsedRequest.originalUrl ?? request.url ?? "/", response);
+  const output = bindOutputMethods(response);
+  const handlerStarted = withResolvers<unknown>();
+  let trackedHandler: TrackedNodeHandler | undefined;
 
   async function respond(): Promise<unknown> {
     const outcome = await guard({
-      request: head,
+      request: requestHead,
       args,
       platform: {},
       enclosingRun: idempotentRun(parsedRequest),
-      readBody: (limits) => describeParsedBody(request, head, parsedRequest, limits),
+      readBody: (limits) => describeParsedBody(request, requestHead, parsedRequest, limits),
       hasResponded: () => response.headersSent || hasTimedOut(),
       start(run, rules) {
-        setRun(parsedRequest, run);
+        setRequestRun(parsedRequest, run);
         const inheritedHeaders = toHeaders(Object.entries(headers));
-        tracked = trackHandler(
-          { request, response, given, callHandler, hasTimedOut },
+        trackedHandler = trackHandler(
+          { request, response, given: frameworkResponse, callHandler, hasTimedOut },
           output,
           { ...rules, inheritedHeaders },
           run.signal,
         );
         // Return the handler's result to the framework without waiting for `guard`. `guard` waits for a response to
         // store, and the framework can't send that response until it sees the handler finish.
-        started.resolve(tracked.result);
-        return tracked;
+        handlerStarted.resolve(trackedHandler.result);
+        return trackedHandler;
       },
     }).catch((error: unknown) => {
       if (error instanceof Problem) return error.toResponse();
-      tracked?.release();
+      trackedHandler?.release();
       throw error;
     });
-    if (outcome === "unguarded") return callHandler(given, (_, next) => next());
+    if (outcome === "unguarded") return callHandler(frameworkResponse, (_, next) => next());
     if (outcome !== "answered") {
       const responseData = await bufferResponse(outcome, headers);
-      if (!response.headersSent) (tracked ? sendInsteadOfHandler : send)(response, output, responseData);
+      if (!response.headersSent)
+        (trackedHandler ? sendInsteadOfHandler : sendResponse)(response, output, responseData);
     }
-    tracked?.release();
-    return tracked?.result;
+    trackedHandler?.release();
+    return trackedHandler?.result;
   }
 
-  return Promise.race([started.promise, respond()]);
+  return Promise.race([handlerStarted.promise, respond()]);
 }

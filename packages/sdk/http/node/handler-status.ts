@@ -5,45 +5,45 @@ import type { ServerResponse } from "node:http";
 // through that proxy counts as the handler's.
 
 /**
- * @param frameworkResponse - The framework's response: `target`, or an object that contains it.
+ * @param frameworkResponse - The framework's response: `response`, or an object that contains it.
  * @param onStatus - Called when the handler sets a status, and again when it ends the response.
  * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it's sent.
  * Receives the arguments to `then` and returns the ones to forward.
  */
 export function trackHandlerStatus<FrameworkResponse extends object>(
   frameworkResponse: FrameworkResponse,
-  target: ServerResponse,
+  response: ServerResponse,
   onStatus: (status: number) => void,
   onAwait: (callbacks: unknown[]) => unknown[],
 ): FrameworkResponse {
   const proxies = new Map<unknown, object>(
-    [frameworkResponse, target].map((original) => [original, proxyOf(original)]),
+    [frameworkResponse, response].map((originalObject) => [originalObject, proxyOf(originalObject)]),
   );
   const toProxy = (value: unknown) => proxies.get(value) ?? value;
   let handlerStatus: number | undefined;
 
   function withStatusTracking<T>(action: () => T): T {
-    if (target.writableEnded) return action();
-    const before = target.statusCode;
+    if (response.writableEnded) return action();
+    const statusBefore = response.statusCode;
     const result = action();
-    const isChanged = target.statusCode !== before;
-    if (isChanged) handlerStatus = target.statusCode;
-    if (handlerStatus && (isChanged || target.writableEnded)) onStatus(handlerStatus);
+    const hasStatusChanged = response.statusCode !== statusBefore;
+    if (hasStatusChanged) handlerStatus = response.statusCode;
+    if (handlerStatus && (hasStatusChanged || response.writableEnded)) onStatus(handlerStatus);
     return result;
   }
 
-  function proxyOf(original: object): object {
-    return new Proxy(original, {
-      set: (_, key, value) => withStatusTracking(() => Reflect.set(original, key, value)),
+  function proxyOf(originalObject: object): object {
+    return new Proxy(originalObject, {
+      set: (_, key, value) => withStatusTracking(() => Reflect.set(originalObject, key, value)),
       get(_, key) {
-        const value: unknown = Reflect.get(original, key);
-        if (isReadOnly(original, key)) return value;
+        const value: unknown = Reflect.get(originalObject, key);
+        if (isReadOnly(originalObject, key)) return value;
         if (!isMethod(key, value)) return toProxy(value);
         // Call with the real object, because Node compares `this` with the response that owns the socket.
         return function (this: unknown, ...args: unknown[]) {
           const forwardedArgs = key === "then" ? onAwait(args) : args;
-          const self = this === proxies.get(original) ? original : this;
-          return toProxy(withStatusTracking(() => value.apply(self, forwardedArgs)));
+          const receiver = this === proxies.get(originalObject) ? originalObject : this;
+          return toProxy(withStatusTracking(() => value.apply(receiver, forwardedArgs)));
         };
       },
     });

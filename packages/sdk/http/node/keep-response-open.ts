@@ -22,44 +22,44 @@ export interface OpenResponse {
 }
 
 /** Must be called before the handler. */
-export function keepResponseOpen(target: ServerResponse, onDisconnect: () => void): OpenResponse {
-  const upstreamListeners = new Set(END_EVENTS.flatMap((event) => target.rawListeners(event)));
-  const emit = target.emit.bind(target) as (event: string, ...args: unknown[]) => boolean;
+export function keepResponseOpen(response: ServerResponse, onDisconnect: () => void): OpenResponse {
+  const upstreamListeners = new Set(END_EVENTS.flatMap((event) => response.rawListeners(event)));
+  const emit = response.emit.bind(response) as (event: string, ...args: unknown[]) => boolean;
   const deferredEvents = new Set<string>();
   let restoreClosedState: (() => void) | undefined;
   let isStopped = false;
   let notifyCloseCheck = () => {};
 
-  function notify(event: string, group: "in front" | "handler"): void {
-    for (const listener of target.rawListeners(event))
-      if (upstreamListeners.has(listener) === (group === "in front")) listener.call(target);
+  function notifyListeners(event: string, group: "in front" | "handler"): void {
+    for (const listener of response.rawListeners(event))
+      if (upstreamListeners.has(listener) === (group === "in front")) listener.call(response);
   }
 
-  function hideClose(): void {
+  function hideCloseFromHandler(): void {
     deferredEvents.add("close");
-    restoreClosedState ??= fakeOpenState(target, () => notifyCloseCheck());
+    restoreClosedState ??= fakeOpenState(response, () => notifyCloseCheck());
     // Wake any stream that's waiting for `drain`, because a closed connection never emits it.
     emit("drain");
     onDisconnect();
   }
 
-  overrideMembers(target, {
+  overrideMembers(response, {
     emit(event: string, ...args: unknown[]) {
       if (isStopped || !END_EVENTS.includes(event)) return emit(event, ...args);
       deferredEvents.add(event);
-      notify(event, "in front");
-      if (event === "close" && !isStopped) hideClose();
+      notifyListeners(event, "in front");
+      if (event === "close" && !isStopped) hideCloseFromHandler();
       return true;
     },
   });
-  if (target.closed) hideClose();
+  if (response.closed) hideCloseFromHandler();
 
   return {
     isDisconnected: () => restoreClosedState !== undefined,
     onCloseCheck(callback) {
       notifyCloseCheck = callback;
-      target.on("newListener", (event) => event === "close" && queueMicrotask(callback));
-      if (target.rawListeners("close").some((listener) => !upstreamListeners.has(listener))) callback();
+      response.on("newListener", (event) => event === "close" && queueMicrotask(callback));
+      if (response.rawListeners("close").some((listener) => !upstreamListeners.has(listener))) callback();
     },
     stop() {
       if (isStopped) return;
@@ -67,7 +67,7 @@ export function keepResponseOpen(target: ServerResponse, onDisconnect: () => voi
       restoreClosedState?.();
       restoreClosedState = undefined;
       // Deferred so that anything a listener throws surfaces as the app's own uncaught error.
-      for (const event of deferredEvents) process.nextTick(notify, event, "handler");
+      for (const event of deferredEvents) process.nextTick(notifyListeners, event, "handler");
     },
   };
 }
@@ -75,9 +75,9 @@ export function keepResponseOpen(target: ServerResponse, onDisconnect: () => voi
 /**
  * Returns an undo function.
  *
- * @param onCheck - Called when any code checks whether the response is closed.
+ * @param onClosedStateRead - Called when any code checks whether the response is closed.
  */
-function fakeOpenState(target: ServerResponse, onCheck: () => void): () => void {
+function fakeOpenState(response: ServerResponse, onClosedStateRead: () => void): () => void {
   // Provide a stand-in socket that isn't closed, because Express watches the socket while it sends a file.
   const socket = new Socket();
   const openState = {
@@ -87,11 +87,11 @@ function fakeOpenState(target: ServerResponse, onCheck: () => void): () => void 
     writableFinished: false,
     writableNeedDrain: false,
   };
-  const restore = overrideMembers(target, openState);
+  const restore = overrideMembers(response, openState);
   for (const key of ["socket", "closed", "destroyed"] as const)
-    Object.defineProperty(target, key, {
+    Object.defineProperty(response, key, {
       get() {
-        onCheck();
+        onClosedStateRead();
         return openState[key];
       },
       set: (value) => Reflect.set(openState, key, value),

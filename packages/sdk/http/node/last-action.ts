@@ -16,17 +16,17 @@ export interface LastActionTracker<Action> {
 
 export function trackLastAction<Action>(): LastActionTracker<Action> {
   const lastAction = withResolvers<Action | undefined>();
-  let current: Action | undefined;
-  function clear(): void {
-    current = undefined;
+  let currentAction: Action | undefined;
+  function clearAction(): void {
+    currentAction = undefined;
   }
   return {
     record(action) {
-      current = action;
+      currentAction = action;
       // Unlike `setImmediate`, this runs after all pending promise callbacks but before the next timer or I/O.
-      queueMicrotask(() => process.nextTick(clear));
+      queueMicrotask(() => process.nextTick(clearAction));
     },
-    end: () => lastAction.resolve(current),
+    end: () => lastAction.resolve(currentAction),
     known: lastAction.promise,
   };
 }

@@ -1,13 +1,13 @@
 import { ServerResponse } from "node:http";
 
 /** Overrides an object's members, including getters. Returns a function that restores them. */
-export function overrideMembers(target: object, members: object): () => void {
-  const originals = Object.keys(members).map(
+export function overrideMembers(target: object, overrides: object): () => void {
+  const originalDescriptors = Object.keys(overrides).map(
     (key) => [key, Object.getOwnPropertyDescriptor(target, key)] as const,
   );
-  Object.defineProperties(target, Object.getOwnPropertyDescriptors(members));
+  Object.defineProperties(target, Object.getOwnPropertyDescriptors(overrides));
   return () => {
-    for (const [key, descriptor] of originals)
+    for (const [key, descriptor] of originalDescriptors)
       if (descriptor) Object.defineProperty(target, key, descriptor);
       else Reflect.deleteProperty(target, key);
   };

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Bytes } from "../bodies.ts";
-import { bodyTooLarge } from "../request.ts";
+import { bodyTooLargeProblem } from "../request.ts";
 import { isBodyComplete } from "./preserve-request-body.ts";
 
 /**
@@ -10,20 +10,20 @@ import { isBodyComplete } from "./preserve-request-body.ts";
  */
 export function peekBody(request: IncomingMessage, maxBytes: number, signal: AbortSignal): Promise<Bytes> {
   const chunks: Buffer[] = [];
-  let length = 0;
+  let bodyBytes = 0;
   return new Promise((resolve, reject) => {
     /** Returns true when done. Reads and unshifts in one step, because nothing can be put back after `end` fires. */
-    function readAvailable(): boolean {
+    function readAvailableChunks(): boolean {
       while (request.readableLength > 0) {
         const chunk: Buffer = request.read();
         chunks.push(chunk);
-        length += chunk.length;
+        bodyBytes += chunk.length;
       }
-      if (length <= maxBytes && !isBodyComplete(request)) return false;
-      request.off("readable", readAvailable);
-      if (length > maxBytes) {
+      if (bodyBytes <= maxBytes && !isBodyComplete(request)) return false;
+      request.off("readable", readAvailableChunks);
+      if (bodyBytes > maxBytes) {
         request.resume();
-        reject(bodyTooLarge(maxBytes));
+        reject(bodyTooLargeProblem(maxBytes));
       } else {
         const body = Buffer.concat(chunks);
         request.unshift(body);
@@ -33,6 +33,6 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
     }
     signal.throwIfAborted();
     signal.addEventListener("abort", () => reject(signal.reason));
-    if (!readAvailable()) request.on("readable", readAvailable);
+    if (!readAvailableChunks()) request.on("readable", readAvailableChunks);
   });
 }

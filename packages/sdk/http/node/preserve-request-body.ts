@@ -10,20 +10,20 @@ export function preserveRequestBody(request: IncomingMessage): () => void {
   const destroy = request.destroy.bind(request);
   let deferredDestroy: (() => void) | undefined;
 
-  function stop(): void {
+  function stopPreserving(): void {
     const pendingDestroy = deferredDestroy;
     deferredDestroy = undefined;
-    restore();
+    restoreDestroy();
     pendingDestroy?.();
   }
 
-  const restore = overrideMembers(request, {
+  const restoreDestroy = overrideMembers(request, {
     destroy(error?: Error) {
       const wouldDiscardBody =
         request.socket?.destroyed && request.readableLength > 0 && isBodyComplete(request);
       if (deferredDestroy || !wouldDiscardBody) {
         // The body was fully read, or the handler doesn't want the rest.
-        stop();
+        stopPreserving();
         return destroy(error);
       }
       const restoreSocket = overrideMembers(request.socket, { readable: true });
@@ -34,7 +34,7 @@ export function preserveRequestBody(request: IncomingMessage): () => void {
       return request;
     },
   });
-  return stop;
+  return stopPreserving;
 }
 
 /**

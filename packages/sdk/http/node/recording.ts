@@ -4,7 +4,7 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Bytes } from "../bodies.ts";
 import { keepResponseOpen } from "./keep-response-open.ts";
 import { createScratchResponse, overrideMembers, redirectToScratchResponse } from "./override-members.ts";
-import { type ResponseHead, readHead } from "./response-head.ts";
+import { type ResponseHead, readResponseHead } from "./response-head.ts";
 import { type OutputMethods, scheduleCallback, withoutCallback } from "./send.ts";
 import { trackStream } from "./track-stream.ts";
 
@@ -16,7 +16,7 @@ export interface RecordedResponse extends ResponseHead {
   readonly body: ReadableStream<Bytes>;
 }
 
-export interface Recording {
+export interface ResponseRecording {
   /** Resolves when the response starts, or to `undefined` if it's interrupted first. */
   readonly started: Promise<RecordedResponse | undefined>;
   /** Marks the handler as failed. A response that already started won't be completed. */
@@ -34,25 +34,25 @@ export interface Recording {
  */
 export function startRecording(
   request: IncomingMessage,
-  target: ServerResponse,
+  response: ServerResponse,
   output: OutputMethods,
   maxBytes: number,
-): Recording {
-  const started = withResolvers<RecordedResponse | undefined>();
-  const disconnected = withResolvers<void>();
-  const connection = keepResponseOpen(target, disconnected.resolve);
-  const stream = trackStream(request, target, connection, disconnected.promise, stop);
-  const destroy = target.destroy.bind(target);
+): ResponseRecording {
+  const responseStarted = withResolvers<RecordedResponse | undefined>();
+  const clientDisconnected = withResolvers<void>();
+  const openResponse = keepResponseOpen(response, clientDisconnected.resolve);
+  const streamTracker = trackStream(request, response, openResponse, clientDisconnected.promise, stop);
+  const destroy = response.destroy.bind(response);
   let bodyController: ReadableStreamDefaultController<Bytes> | undefined;
   const body = new ReadableStream<Bytes>({
     start(controller) {
       bodyController = controller;
     },
   });
-  let length = 0;
-  let hasStarted = false;
-  let hasEnded = false;
-  let isReleased = false;
+  let recordedBytes = 0;
+  let hasResponseStarted = false;
+  let hasResponseEnded = false;
+  let isEndAllowed = false;
   let deferredCalls: (() => void)[] | undefined;
 
   /**
@@ -60,33 +60,34 @@ export function startRecording(
    * the write, and will make the same changes again on replay.
    */
   function recordWrite(head: ResponseHead | undefined, [chunk, encoding]: readonly unknown[] = []): void {
-    if (head) started.resolve({ ...head, body });
-    hasStarted = true;
+    if (head) responseStarted.resolve({ ...head, body });
+    hasResponseStarted = true;
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
     const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
-    length += bytes.length;
+    recordedBytes += bytes.length;
     bodyController.enqueue(bytes);
   }
-  const headIfFirst = (args?: unknown[]) => (hasStarted ? undefined : readHead(target, args));
+  const headIfFirstWrite = (args?: unknown[]) =>
+    hasResponseStarted ? undefined : readResponseHead(response, args);
 
   /** Has no effect once the response has ended. */
-  function interrupt(): void {
-    started.resolve(undefined);
+  function interruptBody(): void {
+    responseStarted.resolve(undefined);
     bodyController?.error(new Error("the response was interrupted."));
     bodyController = undefined;
   }
 
   function stop(): void {
-    interrupt();
-    connection.stop();
-    stream.stop();
+    interruptBody();
+    openResponse.stop();
+    streamTracker.stop();
   }
 
-  overrideMembers(target, {
+  overrideMembers(response, {
     writeHead(...args: unknown[]) {
-      const head = headIfFirst(args);
+      const head = headIfFirstWrite(args);
       const result = output.writeHead(...args);
       recordWrite(head);
       return result;
@@ -94,10 +95,10 @@ export function startRecording(
     write(...args: unknown[]) {
       if (deferredCalls) return deferredCalls.push(() => output.write(...args)) > 0;
       // In HTTP/2, `end` writes its chunk through this method.
-      if (hasEnded) return output.write(...args);
-      const head = headIfFirst();
-      const isDisconnected = connection.isDisconnected();
-      const canWriteMore = stream.write(() =>
+      if (hasResponseEnded) return output.write(...args);
+      const head = headIfFirstWrite();
+      const isDisconnected = openResponse.isDisconnected();
+      const canWriteMore = streamTracker.write(() =>
         output.write(...(isDisconnected ? withoutCallback(args) : args)),
       );
       recordWrite(head, args);
@@ -105,20 +106,20 @@ export function startRecording(
       // A closed connection never runs the write callback or emits `drain`, so run the callback here. Report
       // backpressure only once the body is too large to store.
       scheduleCallback(args);
-      return length <= maxBytes;
+      return recordedBytes <= maxBytes;
     },
     end(...args: unknown[]) {
-      if (deferredCalls) return deferredCalls.push(() => output.end(...args)) && target;
-      const head = headIfFirst();
-      hasEnded = isReleased;
-      const result = isReleased ? stream.write(() => output.end(...args)) : deferEnd(args);
+      if (deferredCalls) return deferredCalls.push(() => output.end(...args)) && response;
+      const head = headIfFirstWrite();
+      hasResponseEnded = isEndAllowed;
+      const result = isEndAllowed ? streamTracker.write(() => output.end(...args)) : deferEnd(args);
       recordWrite(head, args);
       bodyController?.close();
       bodyController = undefined;
       return result;
     },
     destroy(error?: Error) {
-      interrupt();
+      interruptBody();
       return destroy(error);
     },
   });
@@ -128,29 +129,32 @@ export function startRecording(
    * same errors that Node would, both for this call and for later changes.
    */
   function deferEnd(args: unknown[]): ServerResponse {
-    const scratchResponse = createScratchResponse(target);
+    const scratchResponse = createScratchResponse(response);
     Reflect.apply(scratchResponse.end, scratchResponse, withoutCallback(args));
     const restoreFns = [
-      redirectToScratchResponse(target, scratchResponse),
-      overrideMembers(target, { writeHead: scratchResponse.writeHead.bind(scratchResponse) }),
+      redirectToScratchResponse(response, scratchResponse),
+      overrideMembers(response, { writeHead: scratchResponse.writeHead.bind(scratchResponse) }),
     ];
     deferredCalls = [...restoreFns, () => output.end(...args)];
-    return target;
+    return response;
   }
 
   // If a piped source closes early and the client has disconnected, no error handler will complete the response.
-  target.on("pipe", (source: Readable) =>
-    source.once("close", () => source.readableEnded === false && disconnected.promise.then(interrupt)),
+  response.on("pipe", (source: Readable) =>
+    source.once(
+      "close",
+      () => source.readableEnded === false && clientDisconnected.promise.then(interruptBody),
+    ),
   );
 
   return {
-    started: started.promise,
-    fail: () => void (hasStarted && interrupt()),
+    started: responseStarted.promise,
+    fail: () => void (hasResponseStarted && interruptBody()),
     stop,
     release() {
       const calls = deferredCalls ?? [];
       deferredCalls = undefined;
-      isReleased = true;
+      isEndAllowed = true;
       for (const call of calls) call();
     },
     afterEnd: (call) => void (deferredCalls ? deferredCalls.push(call) : call()),

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
 import {
   type BodyLimits,
-  bodyTooLarge,
+  bodyTooLargeProblem,
   declaresBody,
   describeBody,
   isMultipart,
@@ -23,19 +23,19 @@ export interface ParsedRequest {
 }
 
 /** @param path - The path and query as the client sent them. */
-export function headOf(
+export function toRequestHead(
   { method = "GET", headers }: IncomingMessage,
   path: string,
   response: ServerResponse,
 ): RequestHead {
-  const disconnected = new AbortController();
-  response.once("close", () => disconnected.abort());
+  const disconnectController = new AbortController();
+  response.once("close", () => disconnectController.abort());
   return {
     method,
     // The host is a placeholder, because only the path and the query are compared.
     url: `http://localhost${path.startsWith("/") ? "" : "/"}${path}`,
     headers: { get: (name) => headers[name]?.toString() ?? null },
-    signal: disconnected.signal,
+    signal: disconnectController.signal,
   };
 }
 
@@ -53,23 +53,24 @@ export async function describeParsedBody(
   const hasBody = declaresBody(head);
   // `parsed` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
   // parser may pass the request stream through.
-  const isParsed = parsedBody !== request && !isEmpty(parsedBody);
-  const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
-  const maxBytes = isUnread ? limits.unread : limits.parsed;
-  const length = Number(head.headers.get("content-length"));
-  if (length > maxBytes) throw bodyTooLarge(maxBytes);
-  if (isUnread) return describeBody(head, await peekBody(request, maxBytes, head.signal));
+  const isBodyParsed = parsedBody !== request && !isEmptyBody(parsedBody);
+  const isBodyUnread =
+    hasBody && !isBodyParsed && request.readableFlowing === null && !request.readableDidRead;
+  const maxBytes = isBodyUnread ? limits.unread : limits.parsed;
+  const contentLength = Number(head.headers.get("content-length"));
+  if (contentLength > maxBytes) throw bodyTooLargeProblem(maxBytes);
+  if (isBodyUnread) return describeBody(head, await peekBody(request, maxBytes, head.signal));
   const bytes =
     parsedBody instanceof Uint8Array
       ? new Uint8Array(parsedBody)
-      : new TextEncoder().encode(asText(parsedBody));
-  if (length === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLarge(maxBytes);
+      : new TextEncoder().encode(bodyToText(parsedBody));
+  if (contentLength === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLargeProblem(maxBytes);
   if (!isMultipart(head)) return { bytes };
-  return { bytes: new Uint8Array(), fields: [asText(parsedBody), ...describeUploads([file, files])] };
+  return { bytes: new Uint8Array(), fields: [bodyToText(parsedBody), ...describeUploads([file, files])] };
 }
 
 /** Checks the length of a buffer or string directly, because `Object.keys` would allocate a string per byte. */
-function isEmpty(parsedBody: unknown): boolean {
+function isEmptyBody(parsedBody: unknown): boolean {
   const contents =
     parsedBody instanceof Uint8Array || typeof parsedBody === "string"
       ? parsedBody
@@ -96,7 +97,7 @@ function toJson(parsedBody: unknown): string | undefined {
   }
 }
 
-function asText(parsedBody: unknown): string {
+function bodyToText(parsedBody: unknown): string {
   if (typeof parsedBody === "string") return parsedBody;
   try {
     return toJson(parsedBody) ?? "";

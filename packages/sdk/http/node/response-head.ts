@@ -8,12 +8,18 @@ export interface ResponseHead {
 }
 
 /** @param writeHeadArgs - Headers can be an object, a list of pairs, or alternating names and values. */
-export function readHead(target: ServerResponse, writeHeadArgs: readonly unknown[] = []): ResponseHead {
-  const [status = target.statusCode] = writeHeadArgs;
+export function readResponseHead(
+  response: ServerResponse,
+  writeHeadArgs: readonly unknown[] = [],
+): ResponseHead {
+  const [status = response.statusCode] = writeHeadArgs;
   const headersArg = writeHeadArgs.find((argument) => typeof argument === "object");
-  const list = Array.isArray(headersArg) && !Array.isArray(headersArg[0]) ? toPairs(headersArg) : headersArg;
-  const addedHeaders = Array.isArray(list) ? list : Object.entries((list ?? {}) as OutgoingHttpHeaders);
-  return { status: Number(status), headers: [...headersOf(target), ...addedHeaders] };
+  const pairsOrObject =
+    Array.isArray(headersArg) && !Array.isArray(headersArg[0]) ? toPairs(headersArg) : headersArg;
+  const addedHeaders = Array.isArray(pairsOrObject)
+    ? pairsOrObject
+    : Object.entries((pairsOrObject ?? {}) as OutgoingHttpHeaders);
+  return { status: Number(status), headers: [...headersOf(response), ...addedHeaders] };
 }
 
 export function toHeaders(pairs: ResponseHead["headers"]): Headers {
@@ -23,6 +29,6 @@ export function toHeaders(pairs: ResponseHead["headers"]): Headers {
   return headers;
 }
 
-function toPairs(list: readonly unknown[]): unknown[][] {
-  return list.flatMap((name, i) => (i % 2 === 0 ? [[name, list[i + 1]]] : []));
+function toPairs(flatHeaders: readonly unknown[]): unknown[][] {
+  return flatHeaders.flatMap((name, i) => (i % 2 === 0 ? [[name, flatHeaders[i + 1]]] : []));
 }

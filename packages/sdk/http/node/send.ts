@@ -4,7 +4,7 @@ import { createScratchResponse, overrideMembers, redirectToScratchResponse } fro
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type OutputMethods = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
-export function outputOf(target: ServerResponse): OutputMethods {
+export function bindOutputMethods(target: ServerResponse): OutputMethods {
   const { writeHead, write, end } = target as unknown as OutputMethods;
   return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
 }
@@ -30,7 +30,7 @@ export async function bufferResponse(
   };
 }
 
-export function send(
+export function sendResponse(
   target: ServerResponse,
   output: OutputMethods,
   { status, headers, body }: NodeResponseData,
@@ -52,7 +52,7 @@ export function sendInsteadOfHandler(
 ): void {
   const scratchResponse = createScratchResponse(target);
   for (const name of target.getHeaderNames()) target.removeHeader(name);
-  send(target, output, response);
+  sendResponse(target, output, response);
 
   redirectToScratchResponse(target, scratchResponse);
   const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;

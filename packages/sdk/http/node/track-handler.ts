@@ -1,14 +1,14 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { classifyResponse, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
-import { readUpTo } from "../bodies.ts";
+import { readBodyUpTo } from "../bodies.ts";
 import type { TrackedHandler } from "../handle-once.ts";
 import {
   allowsRerunIfInterrupted,
   hasOwnStatus,
   interruptedOutcome,
+  type ResponseStorageRules,
   type StoredOutcome,
-  type StoreRules,
   shouldReleaseKey,
 } from "../remember.ts";
 import { type ResponseToStore, readResponse } from "../stored-response.ts";
@@ -27,7 +27,7 @@ import type { OutputMethods } from "./send.ts";
 // These rules are frozen; see the table in docs/guides/responses.md. A handler that needs different behavior should
 // call `commit()`.
 
-export interface NodeCall<FrameworkResponse> {
+export interface NodeHandlerCall<FrameworkResponse> {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** The framework's response object. */
@@ -49,19 +49,25 @@ export interface TrackedNodeHandler extends TrackedHandler {
 }
 
 export function trackHandler<FrameworkResponse extends object>(
-  { request, response: target, given, callHandler, hasTimedOut }: NodeCall<FrameworkResponse>,
+  {
+    request,
+    response: target,
+    given: frameworkResponse,
+    callHandler,
+    hasTimedOut,
+  }: NodeHandlerCall<FrameworkResponse>,
   output: OutputMethods,
-  rules: StoreRules,
+  rules: ResponseStorageRules,
   lostSignal: AbortSignal,
 ): TrackedNodeHandler {
   const recording = startRecording(request, target, output, rules.maxAnswerBytes);
   const statusBefore = target.statusCode;
   const handlerStatuses = new Set<number>();
   const lastAction = trackLastAction<number | "hang up">();
-  let forwarded: { readonly error: unknown } | undefined;
-  let isRunning = true;
+  let forwardedCall: { readonly error: unknown } | undefined;
+  let isHandlerRunning = true;
   const awaitedReply = trackAwaitedReply(target);
-  const responseProxy = trackHandlerStatus(given, target, recordStatus, (callbacks) => {
+  const responseProxy = trackHandlerStatus(frameworkResponse, target, recordStatus, (callbacks) => {
     lastAction.end();
     return awaitedReply.watch(callbacks);
   });
@@ -69,7 +75,7 @@ export function trackHandler<FrameworkResponse extends object>(
   // Stop recording only if the handler's last action was to destroy the socket. In any other case, a destroyed socket
   // means the client disconnected, and one of the handler's callbacks may still write the response.
   void lastAction.known.then((action) => {
-    isRunning = false;
+    isHandlerRunning = false;
     if (action === "hang up") recording.stop();
   });
   lostSignal.addEventListener("abort", recording.stop);
@@ -82,8 +88,8 @@ export function trackHandler<FrameworkResponse extends object>(
   function forward(error: unknown, next: () => void): void {
     // An upstream timeout can set a status and stop the handler before sending its own response, so the error may have
     // come from that timeout.
-    const isPreempted = target.statusCode !== statusBefore && !handlerStatuses.has(target.statusCode);
-    if (!target.headersSent && !(error && isPreempted)) forwarded = { error };
+    const hasUpstreamStatus = target.statusCode !== statusBefore && !handlerStatuses.has(target.statusCode);
+    if (!target.headersSent && !(error && hasUpstreamStatus)) forwardedCall = { error };
     if (error) {
       lastAction.record(responseHeadForError(error).status);
       recording.fail();
@@ -92,7 +98,7 @@ export function trackHandler<FrameworkResponse extends object>(
     recording.afterEnd(next);
   }
 
-  async function run(): Promise<unknown> {
+  async function runHandler(): Promise<unknown> {
     try {
       const value = await callHandler(responseProxy, forward);
       if (value instanceof Error) forward(value, () => {});
@@ -106,52 +112,56 @@ export function trackHandler<FrameworkResponse extends object>(
       throw error;
     }
   }
-  const result = run();
-  const settled = result.catch(() => {});
+  const handlerResult = runHandler();
+  const handlerSettled = handlerResult.catch(() => {});
   // A handler is stranded if it awaits a Fastify reply that will never settle. Normally, treat that handler as ended.
   // If doing so would release the key, leave the key in progress instead, because work that the handler started may
   // still be running.
-  const stalled = awaitedReply.stalled.then(() => allowsRerunIfInterrupted(rules) && settled);
-  const ended = Promise.race([settled, stalled]);
+  const handlerStalled = awaitedReply.handlerStalled.then(
+    () => allowsRerunIfInterrupted(rules) && handlerSettled,
+  );
+  const handlerEnded = Promise.race([handlerSettled, handlerStalled]);
 
   /** Rejects if the handler's outcome is unknown. */
-  async function classify(recorded: RecordedResponse | undefined): Promise<StoredOutcome> {
-    if (!recorded) throw new Error("the response was interrupted.");
+  async function chooseWhatToStore(recordedResponse: RecordedResponse | undefined): Promise<StoredOutcome> {
+    if (!recordedResponse) throw new Error("the response was interrupted.");
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
-    const { status } = recorded;
-    const response = toResponse(recorded);
+    const { status } = recordedResponse;
+    const response = toResponse(recordedResponse);
     // Wait for the response to end even if it has no body. Writing the headers doesn't finish it.
-    if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
-    const stored = { ...(await readResponse(response, rules)).stored, status };
-    const error = forwarded?.error;
-    const toStore: ResponseToStore =
-      hasOwnStatus(error) && !isHttpError(error) ? { ...stored, mayHaveWorked: true } : stored;
-    if (status < 400) return toStore;
-    const effectiveHead = error ? responseHeadForError(error) : response;
-    const releasesKey = shouldReleaseKey(effectiveHead, rules);
-    if (mayBeFromUpstream({ status, headers: response.headers }, releasesKey))
+    if (!response.body) await readBodyUpTo(recordedResponse.body, rules.maxAnswerBytes);
+    const storedResponse = { ...(await readResponse(response, rules)).stored, status };
+    const error = forwardedCall?.error;
+    const responseToStore: ResponseToStore =
+      hasOwnStatus(error) && !isHttpError(error)
+        ? { ...storedResponse, mayHaveWorked: true }
+        : storedResponse;
+    if (status < 400) return responseToStore;
+    const effectiveResponseHead = error ? responseHeadForError(error) : response;
+    const releasesKey = shouldReleaseKey(effectiveResponseHead, rules);
+    if (mayBeUpstreamTimeout({ status, headers: response.headers }, releasesKey))
       throw new Error("the response may be from a timeout outside the handler.");
-    if (!releasesKey) return toStore;
+    if (!releasesKey) return responseToStore;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();
     // A timeout inside the handler may also set this status. Without Retry-After, release the key only if setting the
     // status was the handler's last action.
     if (
-      mayBeTimeout(effectiveHead.status) &&
-      !hasOwnRetryAfter(effectiveHead) &&
-      effectiveHead.status !== (await lastAction.known)
+      mayBeTimeout(effectiveResponseHead.status) &&
+      !hasOwnRetryAfter(effectiveResponseHead) &&
+      effectiveResponseHead.status !== (await lastAction.known)
     )
       throw new Error("a timeout may have caused the response's error status.");
     return undefined;
   }
 
-  function mayBeFromUpstream(head: Pick<Response, "status" | "headers">, releasesKey: boolean): boolean {
+  function mayBeUpstreamTimeout(head: Pick<Response, "status" | "headers">, releasesKey: boolean): boolean {
     const { status } = head;
-    if (forwarded?.error) return false;
+    if (forwardedCall?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
     // After `next()`, downstream code writes the response. It doesn't use the proxy from `trackHandlerStatus`, so there's no
     // record of who set the status.
-    if (forwarded) return isTimeoutStatus || (releasesKey && mayBeTimeout(status));
+    if (forwardedCall) return isTimeoutStatus || (releasesKey && mayBeTimeout(status));
     if (handlerStatuses.has(status)) return false;
     // A 500 may have come from an upstream timeout only if the handler is still running. Once the handler has finished,
     // a 500 comes from the framework, for example when the framework can't serialize a value.
@@ -160,7 +170,7 @@ export function trackHandler<FrameworkResponse extends object>(
       releasesKey ||
       isTimeoutStatus ||
       classification === "refused" ||
-      (classification === "failed" && isRunning)
+      (classification === "failed" && isHandlerRunning)
     );
   }
 
@@ -169,13 +179,13 @@ export function trackHandler<FrameworkResponse extends object>(
   }
 
   const verdict = recording.started
-    .then(classify)
+    .then(chooseWhatToStore)
     .finally(recording.stop)
     .finally(stopWatchingSocket)
     // The outcome is unknown. Keep the key in progress for as long as the handler is known to be running.
-    .catch(() => ended.then(() => interruptedOutcome(rules)));
+    .catch(() => handlerEnded.then(() => interruptedOutcome(rules)));
   const responseDue = afterBufferWindow(recording.started);
-  return { result, release: recording.release, verdict, responseDue, abandon() {} };
+  return { result: handlerResult, release: recording.release, verdict, responseDue, abandon() {} };
 }
 
 const TIMEOUT_STATUSES = [408, 503, 504];

@@ -20,7 +20,7 @@ export interface StreamTracker {
    * Runs a Node call that writes to the response. If Node checks whether the response is closed during the call, that
    * doesn't count as the handler checking.
    */
-  write(call: () => unknown): unknown;
+  write(writeCall: () => unknown): unknown;
   stop(): void;
 }
 
@@ -31,25 +31,25 @@ export interface StreamTracker {
  */
 export function trackStream(
   request: IncomingMessage,
-  target: ServerResponse,
-  connection: OpenResponse,
-  disconnected: Promise<void>,
+  response: ServerResponse,
+  openResponse: OpenResponse,
+  clientDisconnected: Promise<void>,
   onDisconnectVisible: () => void,
 ): StreamTracker {
-  const started = withResolvers();
+  const writeStarted = withResolvers();
   const stopPreservingBody = preserveRequestBody(request);
-  let watchesConnection = false;
+  let isListeningForClose = false;
   let isInsideWrite = false;
 
   function onNewListener(event: string): void {
-    watchesConnection ||= event === "close" || event === "aborted";
+    isListeningForClose ||= event === "close" || event === "aborted";
   }
 
-  function write(call: () => unknown): unknown {
-    started.resolve();
+  function write(writeCall: () => unknown): unknown {
+    writeStarted.resolve();
     isInsideWrite = true;
     try {
-      return call();
+      return writeCall();
     } finally {
       isInsideWrite = false;
     }
@@ -58,16 +58,16 @@ export function trackStream(
   async function revealDisconnect(): Promise<void> {
     await sleep(DISCONNECT_GRACE_MS, undefined, { ref: false });
     stopPreservingBody();
-    if (watchesConnection) onDisconnectVisible();
-    else connection.onCloseCheck(() => isInsideWrite || onDisconnectVisible());
+    if (isListeningForClose) onDisconnectVisible();
+    else openResponse.onCloseCheck(() => isInsideWrite || onDisconnectVisible());
   }
 
   // Test mocks may lack these methods.
   const emitters: (EventEmitter | undefined)[] = [request, request.socket];
   for (const emitter of emitters) emitter?.on?.("newListener", onNewListener);
-  const flushHeaders = target.flushHeaders?.bind(target);
-  overrideMembers(target, { flushHeaders: () => write(flushHeaders) });
-  void Promise.all([started.promise, disconnected]).then(revealDisconnect);
+  const flushHeaders = response.flushHeaders?.bind(response);
+  overrideMembers(response, { flushHeaders: () => write(flushHeaders) });
+  void Promise.all([writeStarted.promise, clientDisconnected]).then(revealDisconnect);
 
   return {
     write,

@@ -39,7 +39,8 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
       return {
         now,
         records: found.map(
-          (key) => key && { ...key.record, ...((results || details) && { once: key.once }) },
+          (foundKey) =>
+            foundKey && { ...foundKey.record, ...((results || details) && { once: foundKey.once }) },
         ),
       };
     },

@@ -1,5 +1,5 @@
 import { namespacedChannel } from "../../core/commands/channels.ts";
-import { workScripts } from "../../core/commands/piggyback.ts";
+import { createPiggybackRunner } from "../../core/commands/piggyback.ts";
 import { decodeInteger, decodeList, decodeString, malformedReplyError } from "../../core/commands/replies.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, Store } from "../../core/index.ts";
@@ -55,7 +55,7 @@ export interface OnceStore extends Store {
 /** The `once` commands that piggyback on acquire and release. `keyCommands` has the standalone ones. */
 export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
   if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
-  const scripts = workScripts(store, namespace, emit);
+  const scripts = createPiggybackRunner(store, namespace, emit);
   return {
     async acquireAndBegin(request, ...acquireArgs) {
       const args = [
@@ -86,8 +86,8 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
         namespacedChannel(namespace, onceChannel(taskLock(request.task))),
       ];
       const keys = taskKeys(namespace, request.task);
-      const work = { script: finishAndReleaseScript, keys, args };
-      return decodeFinishWithRelease(await scripts.release(work, ...releaseArgs));
+      const finishScriptCall = { script: finishAndReleaseScript, keys, args };
+      return decodeFinishWithRelease(await scripts.release(finishScriptCall, ...releaseArgs));
     },
     withdrawStart: ({ task, id }, options) =>
       store.run(withdrawStartScript, taskKeys(namespace, task), [id], options),
@@ -107,8 +107,8 @@ function decodeBegin(reply: Reply): OnceBeginReply {
       };
     }
     case "succeeded": {
-      const [isStored, result, types] = fields;
-      const resultTypes = decodeString(types);
+      const [isStored, result, typesField] = fields;
+      const resultTypes = decodeString(typesField);
       return {
         state,
         remembered: isStored === 1,

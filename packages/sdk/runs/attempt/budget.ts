@@ -8,7 +8,7 @@ export interface RequestBudget {
   readonly outageMs?: number;
   readonly renewals: number;
   /** Attempts per call, including the first. */
-  readonly rounds: number;
+  readonly maxCallAttempts: number;
 }
 
 /**
@@ -25,13 +25,17 @@ const REQUESTS_PER_RETRY = 3;
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
 const RENEWALS_PER_TTL = 3;
 
-export function splitBudget(maxRequests: number | undefined): RequestBudget {
-  const total =
+export function splitRequestBudget(maxRequests: number | undefined): RequestBudget {
+  const totalRequests =
     maxRequests === undefined
       ? Number.POSITIVE_INFINITY
       : checkWhole("maxRequests", maxRequests, MIN_REQUESTS, 1_000_000);
-  const share = Math.floor((total - FIXED_REQUESTS) / 3);
-  return { waiting: share, renewals: share, rounds: 1 + Math.floor(share / REQUESTS_PER_RETRY) };
+  const requestsPerShare = Math.floor((totalRequests - FIXED_REQUESTS) / 3);
+  return {
+    waiting: requestsPerShare,
+    renewals: requestsPerShare,
+    maxCallAttempts: 1 + Math.floor(requestsPerShare / REQUESTS_PER_RETRY),
+  };
 }
 
 /** Returns the longest `lockAtMostForMs` that `ttlWithinBudget` accepts with this TTL. */
@@ -42,19 +46,19 @@ export function maxHoldWithinBudget({ renewals }: RequestBudget, ttlMs: number):
 /**
  * Returns a TTL long enough that the budgeted renewals can keep the lease alive for `lockAtMostForMs`.
  *
- * @throws HoldfastError `invalid-argument` if `requestedMs` needs too many renewals.
+ * @throws HoldfastError `invalid-argument` if `requestedTtlMs` needs too many renewals.
  */
 export function ttlWithinBudget(
   { renewals }: RequestBudget,
   lockAtMostForMs: number,
-  requestedMs: number | undefined,
-  defaultMs: number,
+  requestedTtlMs: number | undefined,
+  defaultTtlMs: number,
 ): number {
-  const minMs = Math.ceil((RENEWALS_PER_TTL * lockAtMostForMs) / renewals);
-  if (requestedMs === undefined) return Math.min(Math.max(defaultMs, minMs), lockAtMostForMs);
-  if (requestedMs < minMs)
+  const minTtlMs = Math.ceil((RENEWALS_PER_TTL * lockAtMostForMs) / renewals);
+  if (requestedTtlMs === undefined) return Math.min(Math.max(defaultTtlMs, minTtlMs), lockAtMostForMs);
+  if (requestedTtlMs < minTtlMs)
     throw invalid(
-      `maxRequests allows only ${renewals} renewals within lockAtMostForMs: omit ttlMs or set it to at least ${minMs}.`,
+      `maxRequests allows only ${renewals} renewals within lockAtMostForMs: omit ttlMs or set it to at least ${minTtlMs}.`,
     );
-  return requestedMs;
+  return requestedTtlMs;
 }

@@ -1,6 +1,6 @@
 import { withLockNames } from "../../core/errors.ts";
 import type { TaskContext } from "../context.ts";
-import type { Plan } from "./plan.ts";
+import type { TaskPlan } from "./plan.ts";
 
 type RunCallback<Run, T> = (run: Run) => T | Promise<T>;
 
@@ -8,29 +8,29 @@ type RunCallback<Run, T> = (run: Run) => T | Promise<T>;
  * Runs a task call with a plan whose `signal` also aborts when the client closes. Errors from the call are tagged with
  * the task's lock; errors from `fn` are left unchanged.
  */
-export async function runCall<TaskPlan extends Plan, Run, T, Result>(
+export async function runTaskCall<CallPlan extends TaskPlan, Run, T, Result>(
   { open }: Pick<TaskContext, "open">,
-  basePlan: TaskPlan,
+  basePlan: CallPlan,
   fn: RunCallback<Run, T>,
-  call: (plan: TaskPlan, fn: RunCallback<Run, T>) => Promise<Result>,
+  executeCall: (plan: CallPlan, fn: RunCallback<Run, T>) => Promise<Result>,
 ): Promise<Result> {
-  const fnErrors = new Set<unknown>();
-  async function trackedFn(run: Run): Promise<T> {
+  const callbackErrors = new Set<unknown>();
+  async function trackedCallback(run: Run): Promise<T> {
     try {
       return await fn(run);
     } catch (error) {
-      fnErrors.add(error);
+      callbackErrors.add(error);
       throw error;
     }
   }
   return await open.closing.run(basePlan, async (plan) => {
-    const markDone = open.begin();
+    const markCallDone = open.begin();
     try {
-      return await call(plan, trackedFn);
+      return await executeCall(plan, trackedCallback);
     } catch (error) {
-      throw fnErrors.has(error) ? error : withLockNames(error, [plan.lockName], plan);
+      throw callbackErrors.has(error) ? error : withLockNames(error, [plan.lockName], plan);
     } finally {
-      markDone();
+      markCallDone();
     }
   });
 }

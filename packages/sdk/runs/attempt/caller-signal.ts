@@ -9,18 +9,18 @@ import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts"
  */
 export function forwardCallerSignal(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const controller = new AbortController();
-  const abort = () => abortWith(controller, signal.reason);
+  const forwardAbort = () => abortWith(controller, signal.reason);
   let closingLease: LeaseState | undefined;
   const stopListening = onAbort(signal, () => {
     closingLease = closedLeaseOf(signal);
-    if (closingLease && !closingLease.hasEnded) closingLease.followers.add(abort);
-    else abort();
+    if (closingLease && !closingLease.hasEnded) closingLease.followers.add(forwardAbort);
+    else forwardAbort();
   });
   return {
     signal: controller.signal,
     stop() {
       stopListening();
-      closingLease?.followers.delete(abort);
+      closingLease?.followers.delete(forwardAbort);
     },
   };
 }

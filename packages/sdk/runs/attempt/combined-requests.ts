@@ -1,32 +1,32 @@
 import {
-  type LeaseWithWork,
-  releaseWith,
-  type SendAcquireWithWork,
-  supportsWork,
-  tryAcquireWith,
+  type PiggybackAcquireResult,
+  releaseWithPiggyback,
+  type SendPiggybackAcquire,
+  supportsPiggyback,
+  tryAcquireWithPiggyback,
 } from "../../core/calls/piggyback.ts";
 import type { ReleaseArguments } from "../../core/commands/piggyback.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
-import type { FinishedWithRelease } from "../commands/combined-commands.ts";
+import type { FinishAndReleaseReply } from "../commands/combined-commands.ts";
 import type { OwnDatabase, TaskContext } from "../context.ts";
 import { withResolvers } from "../with-resolvers.ts";
-import type { Plan } from "./plan.ts";
-import { type EndRecord, type Finish, withdraw, withdrawWithBackoff } from "./record.ts";
+import type { TaskPlan } from "./plan.ts";
+import { type OutcomeRecord, type SendFinish, withdrawAttempt, withdrawWithBackoff } from "./record.ts";
 import { leaseOptions } from "./start.ts";
 
 // Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
 
 /** Returns the database if its locks support piggybacking. Other clients send one request per step (`start.ts`). */
-export function combinedDatabase({ database }: TaskContext): OwnDatabase | undefined {
-  return database && supportsWork(database.locks) ? database : undefined;
+export function findPiggybackDatabase({ database }: TaskContext): OwnDatabase | undefined {
+  return database && supportsPiggyback(database.locks) ? database : undefined;
 }
 
-interface CombinedStart<Reply> {
+interface CombinedStartOptions<Reply> {
   /** How long to keep retrying during an outage. */
   readonly retryWindow: RunOptions;
-  readonly send: SendAcquireWithWork<Reply>;
+  readonly send: SendPiggybackAcquire<Reply>;
   readonly withdrawStart: (options: RunOptions) => Promise<unknown>;
 }
 
@@ -34,37 +34,37 @@ interface CombinedStart<Reply> {
 export async function beginWithAcquire<Reply>(
   context: TaskContext,
   { locks }: OwnDatabase,
-  plan: Plan,
-  { retryWindow, send, withdrawStart }: CombinedStart<Reply>,
-): Promise<LeaseWithWork<Reply>> {
+  plan: TaskPlan,
+  { retryWindow, send, withdrawStart }: CombinedStartOptions<Reply>,
+): Promise<PiggybackAcquireResult<Reply>> {
   const hasRequestLimit = "job" in plan.params.task && (isWorkerd() || Number.isFinite(plan.budget.waiting));
-  const mayCancel = withResolvers<boolean>();
-  let wasSent = false;
-  const trackedSend: SendAcquireWithWork<Reply> = (...acquireArgs) => {
-    wasSent = true;
+  const cancelDecision = withResolvers<boolean>();
+  let wasStartSent = false;
+  const trackedSend: SendPiggybackAcquire<Reply> = (...acquireArgs) => {
+    wasStartSent = true;
     return send(...acquireArgs);
   };
   try {
     const options = leaseOptions(plan, retryWindow);
-    const acquired = await tryAcquireWith(
+    const acquireResult = await tryAcquireWithPiggyback(
       locks,
       plan.lockName,
       options,
       trackedSend,
-      hasRequestLimit ? mayCancel.promise : undefined,
+      hasRequestLimit ? cancelDecision.promise : undefined,
     );
-    mayCancel.resolve(true);
-    return acquired;
+    cancelDecision.resolve(true);
+    return acquireResult;
   } catch (error) {
     // The store may have started the attempt despite the error. Withdraw it, or the next call would mistake it for a
     // crash.
-    if (wasSent && hasRequestLimit && hasCode(error, "unavailable")) {
+    if (wasStartSent && hasRequestLimit && hasCode(error, "unavailable")) {
       context.background(
-        withdrawWithBackoff(context.clock, plan.ttlMs, withdrawStart).then(mayCancel.resolve),
+        withdrawWithBackoff(context.clock, plan.ttlMs, withdrawStart).then(cancelDecision.resolve),
       );
     } else {
-      if (wasSent) withdraw(context, withdrawStart);
-      mayCancel.resolve(true);
+      if (wasStartSent) withdrawAttempt(context, withdrawStart);
+      cancelDecision.resolve(true);
     }
     throw error;
   }
@@ -72,11 +72,11 @@ export async function beginWithAcquire<Reply>(
 
 export function finishWithRelease(
   lease: Lease,
-  finishSeparately: Finish,
-  send: (record: EndRecord, ...releaseArgs: ReleaseArguments) => Promise<FinishedWithRelease>,
-): Finish {
+  finishSeparately: SendFinish,
+  send: (record: OutcomeRecord, ...releaseArgs: ReleaseArguments) => Promise<FinishAndReleaseReply>,
+): SendFinish {
   return (record, options) => {
     if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishSeparately(record, options);
-    return releaseWith(lease, (...releaseArgs) => send(record, ...releaseArgs));
+    return releaseWithPiggyback(lease, (...releaseArgs) => send(record, ...releaseArgs));
   };
 }

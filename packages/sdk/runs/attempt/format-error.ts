@@ -13,9 +13,9 @@ const MAX_SHOWN_ERRORS = 8;
 const MAX_VISITED_ERRORS = 64;
 const MAX_AGGREGATED_ERRORS = 3;
 /** Matches a name or code, such as `TypeError`, `ERR_HTTP2_ERROR`, or `23505`. */
-const IDENTIFIER = /^(?:[A-Za-z_]{1,40}|ERR_\w{1,60}|-?\w{1,6})$/;
+const IDENTIFIER_PATTERN = /^(?:[A-Za-z_]{1,40}|ERR_\w{1,60}|-?\w{1,6})$/;
 /** Matches only a hostname or IP address. An error's host field sometimes holds a full URL with a password. */
-const HOST = /^(?:[a-z\d.-]+|[a-f\d:.]+)$/;
+const HOST_PATTERN = /^(?:[a-z\d.-]+|[a-f\d:.]+)$/;
 
 /** The only error fields that are read. The rest often contain the request and its secrets. */
 interface ErrorFields {
@@ -32,17 +32,17 @@ interface ErrorFields {
 
 /** Never throws. */
 export function formatError(error: unknown): string {
-  const parts: string[] = [];
+  const messageParts: string[] = [];
   try {
-    parts.push(redactSecrets(describeError(error)) || "Error");
-    addCauses(parts, error, new Set([error]));
+    messageParts.push(redactSecrets(describeError(error)) || "Error");
+    addCauses(messageParts, error, new Set([error]));
   } catch {
     // A getter threw. Keep what was read so far.
   }
-  if (parts.length === 0) return "an error with no message";
-  if (parts.length > MAX_SHOWN_ERRORS)
-    parts.splice(MAX_SHOWN_ERRORS / 2, parts.length - MAX_SHOWN_ERRORS, "; …");
-  return truncateParts(parts, TASK_LIMITS.errorLength);
+  if (messageParts.length === 0) return "an error with no message";
+  if (messageParts.length > MAX_SHOWN_ERRORS)
+    messageParts.splice(MAX_SHOWN_ERRORS / 2, messageParts.length - MAX_SHOWN_ERRORS, "; …");
+  return truncateParts(messageParts, TASK_LIMITS.errorLength);
 }
 
 function describeError(error: unknown): string {
@@ -52,24 +52,29 @@ function describeError(error: unknown): string {
   return `${typeof name === "string" ? name : "Error"}: ${message}`;
 }
 
-function addCauses(parts: string[], error: unknown, visited: Set<unknown>): void {
+function addCauses(messageParts: string[], error: unknown, visitedErrors: Set<unknown>): void {
   const { name, cause, errors } = Object(error) as ErrorFields;
   const isAggregate = (error instanceof AggregateError || name === "AggregateError") && Array.isArray(errors);
-  const aggregated: unknown[] = isAggregate ? errors : [];
+  const aggregatedErrors: unknown[] = isAggregate ? errors : [];
   let separator = FIRST_CAUSE_SEPARATOR;
-  for (const inner of [...aggregated.slice(0, MAX_AGGREGATED_ERRORS), cause]) {
-    if (inner === undefined || inner === null || visited.has(inner) || visited.size >= MAX_VISITED_ERRORS)
+  for (const innerError of [...aggregatedErrors.slice(0, MAX_AGGREGATED_ERRORS), cause]) {
+    if (
+      innerError === undefined ||
+      innerError === null ||
+      visitedErrors.has(innerError) ||
+      visitedErrors.size >= MAX_VISITED_ERRORS
+    )
       continue;
-    visited.add(inner);
-    const text = describeCause(inner);
+    visitedErrors.add(innerError);
+    const text = describeCause(innerError);
     if (text) {
-      parts.push(separator + text);
+      messageParts.push(separator + text);
       separator = NEXT_CAUSE_SEPARATOR;
     }
-    addCauses(parts, inner, visited);
+    addCauses(messageParts, innerError, visitedErrors);
   }
-  if (aggregated.length > MAX_AGGREGATED_ERRORS)
-    parts.push(`${NEXT_CAUSE_SEPARATOR}${aggregated.length - MAX_AGGREGATED_ERRORS} more`);
+  if (aggregatedErrors.length > MAX_AGGREGATED_ERRORS)
+    messageParts.push(`${NEXT_CAUSE_SEPARATOR}${aggregatedErrors.length - MAX_AGGREGATED_ERRORS} more`);
 }
 
 /** Returns "" for a plain data object. */
@@ -79,17 +84,19 @@ function describeCause(cause: unknown): string {
   ) as ErrorFields;
   const details = listErrorDetails(Object(cause));
   const segments =
-    typeof message === "string" ? [textIfMatches(IDENTIFIER, name), keepPlainWords(message, details)] : [];
+    typeof message === "string"
+      ? [textIfMatches(IDENTIFIER_PATTERN, name), keepPlainWords(message, details)]
+      : [];
   const text = segments.filter(Boolean).join(": ");
   const extraDetails = details.filter((detail) => !text.includes(detail)).join(" ");
   return extraDetails ? `${text} (${extraDetails})`.trim() : text;
 }
 
 function listErrorDetails({ code, syscall, hostname, address, port }: ErrorFields): string[] {
-  const syscallName = textIfMatches(IDENTIFIER, syscall);
-  const host = syscallName && textIfMatches(HOST, hostname ?? address);
+  const syscallName = textIfMatches(IDENTIFIER_PATTERN, syscall);
+  const host = syscallName && textIfMatches(HOST_PATTERN, hostname ?? address);
   const endpoint = host && typeof port === "number" ? `${host}:${port}` : host;
-  return [syscallName, textIfMatches(IDENTIFIER, code), endpoint].filter(Boolean);
+  return [syscallName, textIfMatches(IDENTIFIER_PATTERN, code), endpoint].filter(Boolean);
 }
 
 function textIfMatches(pattern: RegExp, value: unknown): string {
@@ -99,14 +106,14 @@ function textIfMatches(pattern: RegExp, value: unknown): string {
 }
 
 /** Truncates the longest parts first, so a long message doesn't crowd out its causes. */
-function truncateParts(parts: readonly string[], maxLength: number): string {
-  const lengths = parts.map(({ length }) => length).sort((a, b) => a - b);
-  let [remaining, share] = [maxLength, maxLength];
-  for (const [i, length] of lengths.entries()) {
-    share = Math.floor(remaining / (lengths.length - i));
-    if (length > share) break;
-    remaining -= length;
+function truncateParts(messageParts: readonly string[], maxLength: number): string {
+  const partLengths = messageParts.map(({ length }) => length).sort((a, b) => a - b);
+  let [remainingLength, maxPartLength] = [maxLength, maxLength];
+  for (const [i, length] of partLengths.entries()) {
+    maxPartLength = Math.floor(remainingLength / (partLengths.length - i));
+    if (length > maxPartLength) break;
+    remainingLength -= length;
   }
   // Don't split a surrogate pair.
-  return parts.map((part) => part.slice(0, share).replace(/[\uD800-\uDBFF]$/, "")).join("");
+  return messageParts.map((part) => part.slice(0, maxPartLength).replace(/[\uD800-\uDBFF]$/, "")).join("");
 }

@@ -3,8 +3,8 @@ import { checkMs, checkSignal, checkWhole } from "../../core/validate.ts";
 import { taskLock } from "../commands/keys.ts";
 import type { Task } from "../commands/task-commands.ts";
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../validate.ts";
-import { splitBudget, ttlWithinBudget } from "./budget.ts";
-import type { Plan } from "./plan.ts";
+import { splitRequestBudget, ttlWithinBudget } from "./budget.ts";
+import type { TaskPlan } from "./plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;
 const MAX_RESULT_LENGTH = 1_000_000;
@@ -55,26 +55,26 @@ const DEFAULT_TTL_MS = 30_000;
 const DEFAULT_GRACE_MS = 5000;
 
 /** Validates the options that jobs share with `once`. The remaining plan fields get the values `once` uses. */
-export function parsePlan(
+export function parseTaskPlan(
   task: Task,
   options: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
   minKeepMs: number,
-): Plan {
+): TaskPlan {
   const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = options;
   checkMs("lockAtMostForMs", lockAtMostForMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
-  const budget = splitBudget(options.maxRequests);
+  const budget = splitRequestBudget(options.maxRequests);
   const { waitMs = lockAtMostForMs } = options;
   const { graceMs = DEFAULT_GRACE_MS, maxResultLength = DEFAULT_RESULT_LENGTH } = options;
-  const maxHint = " (at most lockAtMostForMs)";
+  const maxLimitHint = " (at most lockAtMostForMs)";
   checkSignal(signal);
-  if (options.ttlMs !== undefined) checkMs("ttlMs", options.ttlMs, MIN_TTL_MS, lockAtMostForMs, maxHint);
+  if (options.ttlMs !== undefined) checkMs("ttlMs", options.ttlMs, MIN_TTL_MS, lockAtMostForMs, maxLimitHint);
   return {
     params: {
       task,
       lock: "task",
       attempts: 0,
       lockAtMostForMs,
-      lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, maxHint),
+      lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, maxLimitHint),
       keepForMs: checkMs("keepForMs", keepForMs, minKeepMs, TASK_LIMITS.keepForMs.max),
       scheduledAt: null,
       schedule: null,
@@ -88,7 +88,7 @@ export function parsePlan(
     graceMs: checkMs("graceMs", graceMs, 0, DAY_MS),
     waitMs: checkMs("waitMs", waitMs, LIMITS.waitMs.min, LIMITS.waitMs.max),
     waits: { running: true, busy: true },
-    rounds: 1,
+    maxCallAttempts: 1,
     backoff: undefined,
     maxResultLength: checkWhole("maxResultLength", maxResultLength, 0, MAX_RESULT_LENGTH),
     signal,

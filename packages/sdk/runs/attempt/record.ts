@@ -6,9 +6,9 @@ import { deferRelease } from "../../core/lease/held-lease.ts";
 import { POST_CALLBACK_WAIT_MS, retryTemporaryErrors } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
-import type { Plan } from "./plan.ts";
+import type { TaskPlan } from "./plan.ts";
 
-export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
+export type OutcomeRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
   Partial<Pick<FinishAsk, "keepForMs">>;
 
 /**
@@ -17,60 +17,70 @@ export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "re
  * @param beforeRelease - If the request also releases the lease, this may be called with the store's reply before the
  * `released` event is emitted.
  */
-export type Finish = (
-  record: EndRecord,
+export type SendFinish = (
+  record: OutcomeRecord,
   options: RunOptions,
   beforeRelease?: (state: FinishReply["state"]) => void,
 ) => Promise<FinishReply["state"]>;
 
-const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
-export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
+const EMPTY_OUTCOME: Omit<OutcomeRecord, "state"> = { result: null, remembered: true, error: null };
+export const WITHDRAWN_OUTCOME: OutcomeRecord = { ...EMPTY_OUTCOME, state: "withdrawn" };
 
-export function attemptFields({ host }: TaskContext, { params }: Plan, fence: number, round: number) {
+export function attemptFields({ host }: TaskContext, { params }: TaskPlan, fence: number, round: number) {
   const { task, keepForMs, lockAtMostForMs, metadata } = params;
   return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
 }
 
-export function finishCommand(context: TaskContext, plan: Plan, fence: number, round: number): Finish {
+export function createFinishSender(
+  context: TaskContext,
+  plan: TaskPlan,
+  fence: number,
+  round: number,
+): SendFinish {
   const attempt = attemptFields(context, plan, fence, round);
   return async (record, options) => (await context.commands.finish({ ...attempt, ...record }, options)).state;
 }
 
-export interface RecordedEnd {
+export interface RecordOutcomeResult {
   /** `undefined` if the store didn't respond. */
   readonly state: FinishReply["state"] | undefined;
   /** Whether the store rejected the result as too large, so the outcome was resent without it. */
   readonly wasTooLarge: boolean;
 }
 
-const NO_REPLY: RecordedEnd = { state: undefined, wasTooLarge: false };
+const NO_REPLY: RecordOutcomeResult = { state: undefined, wasTooLarge: false };
 
 /**
  * Records an attempt's outcome. If the store doesn't respond promptly, the caller gets its result while the request is
  * retried in the background for one TTL. The lease is held meanwhile so no other call reruns the function.
  */
-export async function recordEnd(
+export async function recordAttemptEnd(
   { clock, background }: TaskContext,
   ttlMs: number,
   lease: Lease,
-  finish: Finish,
-  record: EndRecord,
-): Promise<RecordedEnd> {
-  const pendingRecord = sendEnd(clock, actualLossSignal(lease).aborted ? 0 : ttlMs, finish, record);
-  const recorded = await raceTimeout(clock, POST_CALLBACK_WAIT_MS, pendingRecord, undefined);
-  if (recorded) return recorded;
-  background(pendingRecord);
-  deferRelease(lease, pendingRecord);
+  finish: SendFinish,
+  record: OutcomeRecord,
+): Promise<RecordOutcomeResult> {
+  const pendingReply = sendOutcomeWithRetries(
+    clock,
+    actualLossSignal(lease).aborted ? 0 : ttlMs,
+    finish,
+    record,
+  );
+  const replyInTime = await raceTimeout(clock, POST_CALLBACK_WAIT_MS, pendingReply, undefined);
+  if (replyInTime) return replyInTime;
+  background(pendingReply);
+  deferRelease(lease, pendingReply);
   return NO_REPLY;
 }
 
 /** Never rejects. Its timers keep Node alive, because an unrecorded run would run again. */
-async function sendEnd(
+async function sendOutcomeWithRetries(
   clock: Clock,
   retryForMs: number,
-  finish: Finish,
-  record: EndRecord,
-): Promise<RecordedEnd> {
+  finish: SendFinish,
+  record: OutcomeRecord,
+): Promise<RecordOutcomeResult> {
   try {
     return {
       state: await retryTemporaryErrors(clock, retryForMs, (options) => finish(record, options)),
@@ -78,31 +88,37 @@ async function sendEnd(
     };
   } catch (error) {
     if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large") return NO_REPLY;
-    const { resultTypes: _, ...rest } = record;
-    const { state } = await sendEnd(clock, retryForMs, finish, { ...rest, result: null, remembered: false });
+    const { resultTypes: _, ...recordWithoutTypes } = record;
+    const { state } = await sendOutcomeWithRetries(clock, retryForMs, finish, {
+      ...recordWithoutTypes,
+      result: null,
+      remembered: false,
+    });
     return { state, wasTooLarge: true };
   }
 }
 
 /** How long to retry a withdrawal. The attempt has no lease to take a TTL from, so this is the default TTL. */
-const WITHDRAW_FOR_MS = 30_000;
+const WITHDRAW_RETRY_WINDOW_MS = 30_000;
 
 /** Cancels an attempt in the background if the store may have started it but the function never ran. */
-export function withdraw(
+export function withdrawAttempt(
   { clock, background }: TaskContext,
   send: (options: RunOptions) => Promise<unknown>,
 ): void {
-  const sendWithinQuota = (options: RunOptions) =>
+  const sendIgnoringQuotaError = (options: RunOptions) =>
     send(options).catch((error: unknown) => {
       if (!isQuotaExceeded(error)) throw error;
     });
-  background(retryTemporaryErrors(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
+  background(
+    retryTemporaryErrors(clock, WITHDRAW_RETRY_WINDOW_MS, sendIgnoringQuotaError, { background: true }),
+  );
 }
 
-const FIRST_DELAY_MS = 1000;
+const FIRST_RETRY_DELAY_MS = 1000;
 
 /**
- * Like `withdraw`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests total, and
+ * Like `withdrawAttempt`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests total, and
  * during an outage every delivery spends some of them here. The delay between tries doubles until the lease would have
  * expired. Returns whether the store responded.
  */
@@ -111,15 +127,15 @@ export async function withdrawWithBackoff(
   ttlMs: number,
   send: (options: RunOptions) => Promise<unknown>,
 ): Promise<boolean> {
-  const until = clock.now() + Math.max(ttlMs, WITHDRAW_FOR_MS);
-  for (let delayMs = FIRST_DELAY_MS; ; delayMs *= 2) {
+  const retryDeadline = clock.now() + Math.max(ttlMs, WITHDRAW_RETRY_WINDOW_MS);
+  for (let delayMs = FIRST_RETRY_DELAY_MS; ; delayMs *= 2) {
     try {
       await send({ background: true, patienceMs: 0, retryWhile: () => false });
       return true;
     } catch {
-      if (clock.now() >= until) return false;
+      if (clock.now() >= retryDeadline) return false;
     }
-    await sleep(clock, Math.min(delayMs, until - clock.now()), undefined, true);
+    await sleep(clock, Math.min(delayMs, retryDeadline - clock.now()), undefined, true);
   }
 }
 

@@ -27,7 +27,7 @@ const SECRET_PATTERNS = [
   /(Failed query: (?:(?!Failed query: ).)*?\nparams: ).*/s,
 ];
 
-const PLAIN_WORD = /^\(?(?:[A-Za-z][a-z]{0,15}(?:'[st])?|[A-Z]{2,5}|\d{1,5})\)?[.,:;!?]?$/;
+const PLAIN_WORD_PATTERN = /^\(?(?:[A-Za-z][a-z]{0,15}(?:'[st])?|[A-Z]{2,5}|\d{1,5})\)?[.,:;!?]?$/;
 /** A password may consist of plain words, so everything after a label, quote, or equals sign is redacted. */
 const SENSITIVE_VALUE_PREFIX =
   /pass(?:w|phrase)|pwd|secret|token|key|credential|authorization|bearer|cookie|params|["`=‘“]|'(?![st]$)/i;
@@ -39,12 +39,13 @@ export function redactSecrets(message: string): string {
 
 /** Keeps only plain words, short numbers, and `allowedWords` words from a message the app didn't write. */
 export function keepPlainWords(message: string, allowedWords: readonly string[]): string {
-  const kept: string[] = [];
+  const keptWords: string[] = [];
   let isInSensitiveValue = false;
   for (const word of redactSecrets(message).match(/\S+/g) ?? []) {
-    if (allowedWords.includes(word) || (!isInSensitiveValue && PLAIN_WORD.test(word))) kept.push(word);
-    else if (kept.at(-1) !== REDACTED) kept.push(REDACTED);
+    if (allowedWords.includes(word) || (!isInSensitiveValue && PLAIN_WORD_PATTERN.test(word)))
+      keptWords.push(word);
+    else if (keptWords.at(-1) !== REDACTED) keptWords.push(REDACTED);
     isInSensitiveValue ||= SENSITIVE_VALUE_PREFIX.test(word);
   }
-  return kept.join(" ");
+  return keptWords.join(" ");
 }

@@ -1,7 +1,7 @@
 import { type Clock, instant, msUntil } from "../../core/clock.ts";
 import { LAST_TRY_RESERVE_MS } from "../../core/store/retry-schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import type { Plan } from "./plan.ts";
+import type { TaskPlan } from "./plan.ts";
 
 /**
  * How long a job retries its start during an outage, even if it doesn't wait for other runs. Many schedulers deliver
@@ -18,7 +18,7 @@ const SINGLE_ATTEMPT_RETRY_MS = 30_000 - LAST_TRY_RESERVE_MS;
  * Returns the retry options for a request that's no longer useful after `remainingMs`. The request is retried for up to
  * one TTL, within the `maxRequests` limit.
  */
-export function retryWindowFor({ ttlMs, budget }: Plan, remainingMs: number): RunOptions {
+export function retryWindowFor({ ttlMs, budget }: TaskPlan, remainingMs: number): RunOptions {
   if (remainingMs <= 0) return {};
   const patienceMs = Math.min(remainingMs, ttlMs);
   const { waiting: tries, outageMs = patienceMs } = budget;
@@ -30,10 +30,10 @@ export function retryWindowFor({ ttlMs, budget }: Plan, remainingMs: number): Ru
 }
 
 /** Starts a call's wait. The returned function supplies options for requests sent during that wait. */
-export function startRetryWindow(clock: Clock, plan: Plan): () => RunOptions {
+export function startRetryWindow(clock: Clock, plan: TaskPlan): () => RunOptions {
   const { params, waits, waitMs } = plan;
-  const startMs = params.attempts === 1 ? SINGLE_ATTEMPT_RETRY_MS : JOB_START_RETRY_MS;
-  const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, startMs);
+  const startRetryMs = params.attempts === 1 ? SINGLE_ATTEMPT_RETRY_MS : JOB_START_RETRY_MS;
+  const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, startRetryMs);
   const deadline = { from: instant(clock), ms: "once" in params.task ? waitMs : jobWaitMs };
   return () => retryWindowFor(plan, msUntil(clock, deadline));
 }

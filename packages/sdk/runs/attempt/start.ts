@@ -4,13 +4,13 @@ import { RETRY_WINDOW, type WithRetryWindow } from "../../core/lease/options.ts"
 import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
-import type { Plan } from "./plan.ts";
-import { finishCommand, WITHDRAWN, withdraw } from "./record.ts";
+import type { TaskPlan } from "./plan.ts";
+import { createFinishSender, WITHDRAWN_OUTCOME, withdrawAttempt } from "./record.ts";
 import { retryWindowFor, startRetryWindow } from "./retry-window.ts";
 
 export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 
-export type BeganResult = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
+export type StartSuccess = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
 /**
  * Sends one call's `begin` requests. `isFinal` means the call gives up if this request is rejected, so the store
@@ -27,17 +27,17 @@ export interface StartRequests {
   /** Options for a request sent now, while the call can still wait. */
   retryOptions(): RunOptions;
   /** The fields of a request sent under a lease, except those identifying the attempt. */
-  describe(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
+  buildRequest(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
   /** Starts an attempt under this lease, or returns why it can't. `send` overrides the `begin` command. */
   begin(
     lease: Lease,
     round: number,
     isFinal: boolean,
     send?: TaskCommands["begin"],
-  ): Promise<BeganResult | StartRejection>;
+  ): Promise<StartSuccess | StartRejection>;
 }
 
-export function createStartRequests(context: TaskContext, plan: Plan): StartRequests {
+export function createStartRequests(context: TaskContext, plan: TaskPlan): StartRequests {
   const { clock, commands, host } = context;
   const { params, waits, signal } = plan;
   const request = { ...params, host, id: randomToken(clock), held: false };
@@ -46,7 +46,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
     running: isFinal || !waits.running,
     busy: isFinal || !waits.busy,
   });
-  const describe = (isFinal: boolean) => ({ ...request, ends: giveUpConditions(isFinal) });
+  const buildRequest = (isFinal: boolean) => ({ ...request, ends: giveUpConditions(isFinal) });
 
   async function sendWithoutLease(
     overrides: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
@@ -61,7 +61,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
 
   return {
     retryOptions,
-    describe,
+    buildRequest,
     precheck: () =>
       sendWithoutLease({
         held: false,
@@ -73,10 +73,10 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
     getBusyReason: (held, isFinal) =>
       sendWithoutLease({ held, ends: giveUpConditions(isFinal), lockAtLeastForMs: 0 }),
     async begin(lease, round, isFinal, send = (...args) => commands.begin(...args)) {
-      const finish = finishCommand(context, plan, lease.fence, round);
+      const finish = createFinishSender(context, plan, lease.fence, round);
       try {
         const options = { ...retryWindowFor(plan, lease.remainingMs()), signal: lease.signal };
-        const reply = await send({ ...describe(isFinal), fence: lease.fence, round }, options);
+        const reply = await send({ ...buildRequest(isFinal), fence: lease.fence, round }, options);
         if (reply.state !== "began") return reply;
         signal?.throwIfAborted();
         lease.signal.throwIfAborted();
@@ -85,7 +85,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
       } catch (error) {
         // The store may have started the attempt despite the error. Withdraw it, or it would count even though the
         // function never ran.
-        withdraw(context, (options) => finish(WITHDRAWN, options));
+        withdrawAttempt(context, (options) => finish(WITHDRAWN_OUTCOME, options));
         // If the call was aborted, throw the abort reason instead of `error`. When `close()` aborts a call, it also
         // ends the lease, so `error` may be a `lost` error. That would wrongly tell the caller that its function ran.
         signal?.throwIfAborted();
@@ -96,7 +96,10 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
 }
 
 /** @param retryWindow - How long a request that doesn't queue keeps retrying during an outage. */
-export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOptions = {}): WithRetryWindow {
+export function leaseOptions(
+  { params, ttlMs, signal }: TaskPlan,
+  retryWindow: RunOptions = {},
+): WithRetryWindow {
   return {
     [RETRY_WINDOW]: retryWindow,
     ttlMs,
@@ -112,7 +115,7 @@ export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOp
  */
 export const MAX_STALE_LEASES = 3;
 
-export function mismatchError({ lockName }: Plan): HoldfastError {
+export function fingerprintMismatchError({ lockName }: TaskPlan): HoldfastError {
   return new HoldfastError(
     "kind-mismatch",
     `lock ${JSON.stringify(lockName)} was already used for a request with a different fingerprint.`,

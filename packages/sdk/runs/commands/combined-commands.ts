@@ -1,15 +1,15 @@
 import type {
   AcquireArguments,
-  AcquireReplyWithWork,
+  PiggybackAcquireReply,
+  PiggybackReleaseReply,
   ReleaseArguments,
-  ReleaseReplyWithWork,
 } from "../../core/commands/piggyback.ts";
 import { malformedReplyError } from "../../core/commands/replies.ts";
 import type { Reply, RunOptions } from "../../core/index.ts";
 import { newerFormatError } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
-export type FinishedWithRelease = ReleaseReplyWithWork<FinishReply["state"]>;
+export type FinishAndReleaseReply = PiggybackReleaseReply<FinishReply["state"]>;
 
 /**
  * Idempotent task commands that piggyback on acquiring and releasing the lock. `once` and jobs each have their own
@@ -19,13 +19,16 @@ export interface CombinedCommands<Call, StartRequest extends Call, StartReply, E
   acquireAndBegin(
     request: StartRequest,
     ...acquireArgs: AcquireArguments
-  ): Promise<AcquireReplyWithWork<StartReply>>;
-  finishAndRelease(request: EndRequest, ...releaseArgs: ReleaseArguments): Promise<FinishedWithRelease>;
+  ): Promise<PiggybackAcquireReply<StartReply>>;
+  finishAndRelease(request: EndRequest, ...releaseArgs: ReleaseArguments): Promise<FinishAndReleaseReply>;
   /** Cancels any attempt that a call started. Used when the call fails after sending its start request. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 
-export function decodeFinishWithRelease({ wasHeld, work }: ReleaseReplyWithWork<Reply>): FinishedWithRelease {
+export function decodeFinishWithRelease({
+  wasHeld,
+  work,
+}: PiggybackReleaseReply<Reply>): FinishAndReleaseReply {
   if (work === "recorded" || work === "stale") return { wasHeld, work };
   throw work === "newer" ? newerFormatError() : malformedReplyError();
 }

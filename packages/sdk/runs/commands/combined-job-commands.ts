@@ -7,7 +7,7 @@ import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
 
 /** A delivery's first request. `ends` applies only if the request acquires the lock. */
-export interface ArrivalRequest extends Omit<StoreBeginRequest, "fence" | "round" | "held"> {
+export interface DeliveryStartRequest extends Omit<StoreBeginRequest, "fence" | "round" | "held"> {
   /**
    * Whether the call would queue for the lock. If so, `lockAtLeastForMs` is enforced when the call arrives, as well as
    * when it starts.
@@ -16,10 +16,10 @@ export interface ArrivalRequest extends Omit<StoreBeginRequest, "fence" | "round
 }
 
 /** `isUnlisted` means an attempt started, but its job may be missing from the job list. */
-export type ArrivalReply = BeginReply & { readonly isUnlisted?: true };
+export type DeliveryStartReply = BeginReply & { readonly isUnlisted?: true };
 
 export interface CombinedJobCommands
-  extends CombinedCommands<JobCall, ArrivalRequest, ArrivalReply, FinishAsk> {
+  extends CombinedCommands<JobCall, DeliveryStartRequest, DeliveryStartReply, FinishAsk> {
   /** Call after an `isUnlisted` reply. The job list is in another cluster slot, so it needs a separate request. */
   listJob?(request: BeginAsk, options: RunOptions): Promise<void>;
 }

@@ -3,7 +3,7 @@ import { decodeName, encodeName } from "../../core/names.ts";
 import type { Task, TaskLock } from "./task-commands.ts";
 
 /** Returns the lock name shared by all runs of a job. */
-export function jobLock(job: string): string {
+export function jobLockName(job: string): string {
   return `cron:${job}`;
 }
 
@@ -30,40 +30,40 @@ export function onceChannel(lockName: string): string {
 }
 
 export function chooseLockName(task: Task, lock: TaskLock): string {
-  return lock === "job" && "job" in task ? jobLock(task.job) : taskLock(task);
+  return lock === "job" && "job" in task ? jobLockName(task.job) : taskLock(task);
 }
 
 /** Returns a task's keys in the scripts' KEYS order. A job's keys and lock share a hash tag. */
 export function taskKeys(namespace: string, task: Task): string[] {
   if ("once" in task) return [`${namespace}:{${encodeName(taskLock(task))}}:task`];
   const { job, occurrence } = task;
-  return [`${jobKey(namespace, job)}:at:${encodeName(occurrence)}`, ...jobKeys(namespace, job)];
+  return [`${jobKeyPrefix(namespace, job)}:at:${encodeName(occurrence)}`, ...jobKeys(namespace, job)];
 }
 
 /** Returns a job's keys: its record, run order, and runs. */
 export function jobKeys(namespace: string, job: string): string[] {
-  const key = jobKey(namespace, job);
+  const key = jobKeyPrefix(namespace, job);
   return [`${key}:job`, `${key}:order`, `${key}:runs`];
 }
 
 /** Returns the keys for the job list and its scan progress. They have their own hash tag. */
-export function listKeys(namespace: string): string[] {
+export function jobListKeys(namespace: string): string[] {
   return [`${namespace}:jobs:{all}:names`, `${namespace}:jobs:{all}:scanned`];
 }
 
 /** Returns the key listing the latest failed runs. See note-failure.lua. */
-export function failuresKey(namespace: string): string {
+export function failedRunsKey(namespace: string): string {
   return `${namespace}:jobs:{all}:failures`;
 }
 
-export function jobPattern(namespace: string): string {
-  return `${namespace}:{${jobLock("*")}}:job`;
+export function jobKeyPattern(namespace: string): string {
+  return `${namespace}:{${jobLockName("*")}}:job`;
 }
 
 export function parseJobKey(namespace: string, key: string): string {
-  return decodeName(key.slice(`${namespace}:{${jobLock("")}`.length, -"}:job".length));
+  return decodeName(key.slice(`${namespace}:{${jobLockName("")}`.length, -"}:job".length));
 }
 
-function jobKey(namespace: string, job: string): string {
-  return `${namespace}:{${encodeName(jobLock(job))}}`;
+function jobKeyPrefix(namespace: string, job: string): string {
+  return `${namespace}:{${encodeName(jobLockName(job))}}`;
 }

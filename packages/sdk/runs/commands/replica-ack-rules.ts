@@ -2,26 +2,27 @@ import type { Script } from "../../core/index.ts";
 
 // Identifies replies whose writes must survive a failover. See `replica-ack-rules.ts` in holdfast.
 
-type Rule = NonNullable<Script["acknowledged"]>;
+type ReplicaAckRule = NonNullable<Script["acknowledged"]>;
 
-export const began: Rule = (reply) => Array.isArray(reply) && reply[0] === "began";
+export const began: ReplicaAckRule = (reply) => Array.isArray(reply) && reply[0] === "began";
 
 /** A withdrawal doesn't need to survive a failover, because the withdrawn attempt never ran. */
-export const recorded: Rule = (reply, [, , state]) =>
+export const recorded: ReplicaAckRule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
 /**
  * A retried request also gets the reply 1, so the retry waits for the replicas too. That's needed because the original
  * write may not have reached them.
  */
-export const wasFirst: Rule = (reply) => reply === 1;
+export const wasFirst: ReplicaAckRule = (reply) => reply === 1;
 
-export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";
+export const forgotten: ReplicaAckRule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";
 
 /**
  * A script that also acquires or releases the lock returns a pair: the lock's reply, then the task's. See
  * `core/commands/piggyback.ts`.
  */
-export const beganWithLock: Rule = (reply, args) => Array.isArray(reply) && began(reply[1] ?? null, args);
+export const beganWithLock: ReplicaAckRule = (reply, args) =>
+  Array.isArray(reply) && began(reply[1] ?? null, args);
 
-export const recordedWithRelease: Rule = (reply) => Array.isArray(reply) && reply[1] === "recorded";
+export const recordedWithRelease: ReplicaAckRule = (reply) => Array.isArray(reply) && reply[1] === "recorded";

@@ -14,37 +14,37 @@ import type {
 } from "./task-commands.ts";
 
 export function decodeBegin(reply: Reply): BeginReply {
-  const [state, serverTime, a, b, c, d, e] = decodeList(reply);
-  const now = integer(serverTime);
+  const [state, serverTime, field1, field2, field3, field4, field5] = decodeList(reply);
+  const now = decodeIntegerField(serverTime);
   switch (state) {
     case "began":
       return {
         state,
         now,
-        attempt: integer(a),
-        previousAt: maybeInteger(b),
-        ...(d === 1 && { interrupted: true }),
+        attempt: decodeIntegerField(field1),
+        previousAt: decodeOptionalInteger(field2),
+        ...(field4 === 1 && { interrupted: true }),
       };
     case "succeeded": {
-      const remembered = integer(c) === 1;
+      const remembered = decodeIntegerField(field3) === 1;
       return {
         state,
         now,
-        attempt: integer(a),
-        endedAt: integer(b),
-        result: maybeText(d),
-        ...(e && { resultTypes: decodeString(e) }),
+        attempt: decodeIntegerField(field1),
+        endedAt: decodeIntegerField(field2),
+        result: decodeOptionalText(field4),
+        ...(field5 && { resultTypes: decodeString(field5) }),
         remembered,
       };
     }
     case "running":
-      return { state, now, endsAt: integer(a) };
+      return { state, now, endsAt: decodeIntegerField(field1) };
     case "soon":
-      return { state: "too-soon", now, retryAfterMs: Math.max(integer(a) - now, 0) };
+      return { state: "too-soon", now, retryAfterMs: Math.max(decodeIntegerField(field1) - now, 0) };
     case "exhausted":
-      return { state, now, attempts: integer(a), error: maybeText(b) };
+      return { state, now, attempts: decodeIntegerField(field1), error: decodeOptionalText(field2) };
     case "busy":
-      return { state, now, ...(a && { retryAfterMs: Math.max(integer(a) - now, 0) }) };
+      return { state, now, ...(field1 && { retryAfterMs: Math.max(decodeIntegerField(field1) - now, 0) }) };
     case "stale":
     case "mismatch":
       return { state, now };
@@ -56,15 +56,15 @@ export function decodeBegin(reply: Reply): BeginReply {
 }
 
 export function isUnlisted(reply: Reply): boolean {
-  const [state, , , , unlisted] = decodeList(reply);
-  return state === "began" && unlisted === 1;
+  const [state, , , , unlistedFlag] = decodeList(reply);
+  return state === "began" && unlistedFlag === 1;
 }
 
 export function decodeFinish(reply: Reply): FinishReply {
   const [state, now] = decodeList(reply);
   if (state === "newer") throw newerFormatError();
   if (state !== "recorded" && state !== "stale") throw malformedReplyError();
-  return { state, now: integer(now) };
+  return { state, now: decodeIntegerField(now) };
 }
 
 export function decodeRemoveJob(reply: Reply): boolean {
@@ -88,7 +88,7 @@ export function decodeForget(reply: Reply): boolean {
 
 const TASK_STATES = ["running", "succeeded", "failed", "abandoned", "idle"] as const;
 
-export interface FoundTask {
+export interface DecodedTask {
   readonly record: TaskRecord;
   readonly runId: string;
   /** The run's fencing token and lock. */
@@ -99,15 +99,15 @@ export interface FoundTask {
 
 export function decodeTaskRecords(
   reply: Reply,
-  count: number,
-): { now: number; found: readonly (FoundTask | null)[] } {
+  expectedCount: number,
+): { now: number; found: readonly (DecodedTask | null)[] } {
   const [serverTime, ...rows] = decodeList(reply);
-  const now = integer(serverTime);
-  if (rows.length !== count) throw malformedReplyError();
+  const now = decodeIntegerField(serverTime);
+  if (rows.length !== expectedCount) throw malformedReplyError();
   return { now, found: rows.map((row) => decodeTask(decodeList(row), now)) };
 }
 
-function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
+function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
   if (fields.length === 0) return null;
   const [
     state,
@@ -123,72 +123,76 @@ function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
     lock,
     ...extraFields
   ] = fields;
-  const [types, fingerprint, sharedAttempt, expiry] = extraFields;
+  const [resultTypesJson, fingerprint, sharedAttempt, expiry] = extraFields;
   const knownState = TASK_STATES.find((item) => item === state) ?? "unknown";
-  const isOverdue = knownState === "running" && now >= integer(deadline);
+  const isOverdue = knownState === "running" && now >= decodeIntegerField(deadline);
   return {
     runId: `${fence}.${round}`,
-    fence: maybeInteger(fence) ?? 0,
+    fence: decodeOptionalInteger(fence) ?? 0,
     lock: lock === "task" ? lock : "job",
     once: {
-      fence: maybeInteger(fence) ?? 0,
-      ...(types && { resultTypes: decodeString(types) }),
+      fence: decodeOptionalInteger(fence) ?? 0,
+      ...(resultTypesJson && { resultTypes: decodeString(resultTypesJson) }),
       ...(sharedAttempt && {
-        shared: { attempt: integer(sharedAttempt), fingerprint: decodeString(fingerprint) },
+        shared: { attempt: decodeIntegerField(sharedAttempt), fingerprint: decodeString(fingerprint) },
       }),
-      ...(expiry && { keptUntil: integer(expiry) }),
+      ...(expiry && { keptUntil: decodeIntegerField(expiry) }),
     },
     record: {
       state: isOverdue ? "abandoned" : knownState,
-      attempt: maybeInteger(attempt) ?? 0,
-      startedAt: maybeInteger(startedAt),
-      endedAt: knownState === "running" ? null : maybeInteger(endedAt),
-      result: maybeText(result),
+      attempt: decodeOptionalInteger(attempt) ?? 0,
+      startedAt: decodeOptionalInteger(startedAt),
+      endedAt: knownState === "running" ? null : decodeOptionalInteger(endedAt),
+      result: decodeOptionalText(result),
       remembered: rememberedFlag === "1",
-      error: maybeText(errorText),
+      error: decodeOptionalText(errorText),
     },
   };
 }
 
 /** A job's record. `unknown` means a newer version wrote it in a format this one can't read. */
-export type FoundJob = JobHistory & { readonly job: string; readonly unknown: boolean };
+export type DecodedJob = JobHistory & { readonly job: string; readonly unknown: boolean };
 
-export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob[] {
+export function decodeHistories(reply: Reply, jobs: readonly string[]): DecodedJob[] {
   const [serverTime, ...rows] = decodeList(reply);
-  const now = integer(serverTime);
+  const now = decodeIntegerField(serverTime);
   if (rows.length !== jobs.length) throw malformedReplyError();
   return jobs.map((job, i) => {
     const [
-      cron,
-      zone,
+      cronExpression,
+      timeZoneName,
       lastSucceededAt,
       scheduledSince,
       keptUntil,
       lastFailedAt,
       errorText,
-      missedAfter,
+      missedAfterField,
       succeededUntil,
-      ...pairs
+      ...runIdsAndLines
     ] = decodeList(rows[i]);
-    const unknown = cron === "newer" && zone === undefined;
-    const isScheduled = !unknown && now < (maybeInteger(keptUntil) ?? Number.POSITIVE_INFINITY);
+    const unknown = cronExpression === "newer" && timeZoneName === undefined;
+    const isScheduled = !unknown && now < (decodeOptionalInteger(keptUntil) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
-    for (let offset = 0; offset + 1 < pairs.length; offset += 2) {
-      const run = decodeRun(job, decodeString(pairs[offset]), decodeString(pairs[offset + 1]));
+    for (let offset = 0; offset + 1 < runIdsAndLines.length; offset += 2) {
+      const run = decodeRun(
+        job,
+        decodeString(runIdsAndLines[offset]),
+        decodeString(runIdsAndLines[offset + 1]),
+      );
       if (run) runs.push(run);
     }
     return {
       job,
       now,
       unknown,
-      schedule: isScheduled ? maybeText(cron) : null,
-      timeZone: isScheduled ? maybeText(zone) : null,
-      scheduledSince: isScheduled ? maybeInteger(scheduledSince) : null,
-      missedAfterMs: (isScheduled && maybeInteger(missedAfter)) || null,
-      lastSucceededAt: maybeInteger(lastSucceededAt),
-      succeededUntil: maybeInteger(succeededUntil),
-      lastFailedAt: maybeInteger(lastFailedAt),
-      lastError: maybeText(errorText),
+      schedule: isScheduled ? decodeOptionalText(cronExpression) : null,
+      timeZone: isScheduled ? decodeOptionalText(timeZoneName) : null,
+      scheduledSince: isScheduled ? decodeOptionalInteger(scheduledSince) : null,
+      missedAfterMs: (isScheduled && decodeOptionalInteger(missedAfterField)) || null,
+      lastSucceededAt: decodeOptionalInteger(lastSucceededAt),
+      succeededUntil: decodeOptionalInteger(succeededUntil),
+      lastFailedAt: decodeOptionalInteger(lastFailedAt),
+      lastError: decodeOptionalText(errorText),
       runs,
     };
   });
@@ -208,26 +212,26 @@ export interface RunDetails {
 
 /** Returns `undefined` for a run that's invalid or in a newer format, so other runs can still be shown. */
 function decodeRun(job: string, id: string, line: string): RunRecord | undefined {
-  const [, state, why, attempt, fence, startedAt, endedAt, scheduledAt, json] =
+  const [, state, skipReasonText, attempt, fence, startedAt, endedAt, scheduledAt, json] =
     RUN_LINE_PATTERN.exec(line) ?? [];
-  const details = json === undefined ? undefined : decodeDetails(json);
+  const details = json === undefined ? undefined : decodeRunDetails(json);
   if (!state || !details) return undefined;
-  const reason = SKIP_REASONS.find((item) => item === why);
+  const reason = SKIP_REASONS.find((item) => item === skipReasonText);
   return {
     id,
     job,
-    scheduledAt: scheduledAt === "-" ? null : integer(scheduledAt),
+    scheduledAt: scheduledAt === "-" ? null : decodeIntegerField(scheduledAt),
     state: state as RunRecord["state"],
     ...(reason && { why: reason }),
-    attempt: integer(attempt),
-    fence: integer(fence),
-    startedAt: integer(startedAt),
-    endedAt: integer(endedAt) || null,
+    attempt: decodeIntegerField(attempt),
+    fence: decodeIntegerField(fence),
+    startedAt: decodeIntegerField(startedAt),
+    endedAt: decodeIntegerField(endedAt) || null,
     ...details,
   };
 }
 
-function decodeDetails(json: string): RunDetails | undefined {
+function decodeRunDetails(json: string): RunDetails | undefined {
   try {
     const {
       occurrence,
@@ -241,17 +245,17 @@ function decodeDetails(json: string): RunDetails | undefined {
   }
 }
 
-function maybeText(value: Reply | undefined): string | null {
+function decodeOptionalText(value: Reply | undefined): string | null {
   return value === null || value === undefined || value === "" ? null : decodeString(value);
 }
 
 /** Decodes an integer, including the string form that hashes store. */
-function integer(value: Reply | undefined): number {
+function decodeIntegerField(value: Reply | undefined): number {
   return decodeInteger(typeof value === "string" && value !== "" ? Number(value) : value);
 }
 
-function maybeInteger(value: Reply | undefined): number | null {
-  return value === null || value === "" || value === undefined ? null : integer(value);
+function decodeOptionalInteger(value: Reply | undefined): number | null {
+  return value === null || value === "" || value === undefined ? null : decodeIntegerField(value);
 }
 
 /** Records in a newer format are never modified. */

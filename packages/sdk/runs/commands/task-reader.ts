@@ -2,10 +2,10 @@ import { isCommandStore } from "../../core/commands/command-store.ts";
 import { decodeInspect, decodeList } from "../../core/commands/replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
-import { createSlotLookup, perSlot } from "../../core/commands/slots.ts";
+import { createSlotLookup, requestPerSlot } from "../../core/commands/slots.ts";
 import type { Json, RunOptions, Store } from "../../core/index.ts";
 import { chooseLockName, taskKeys } from "./keys.ts";
-import { decodeTaskRecords, type FoundTask } from "./replies.ts";
+import { type DecodedTask, decodeTaskRecords } from "./replies.ts";
 import { lookScript } from "./scripts.generated.ts";
 import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";
@@ -28,20 +28,20 @@ export type ReadTasks = (
   includeResults: boolean,
   options: RunOptions,
   withExpiry?: boolean,
-) => Promise<FoundTasks>;
+) => Promise<TaskReadResult>;
 
 export function createBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
   /** Sends requests of up to `batchSize` rows each, grouped by the slot of each row's lock. */
-  return async function inBatches<Row, T>(
+  return async function sendInBatches<Row, T>(
     rows: readonly Row[],
     batchSize: number,
     lockNameFor: (row: Row) => string,
-    request: (batch: readonly Row[]) => Promise<readonly T[]>,
+    sendBatch: (batch: readonly Row[]) => Promise<readonly T[]>,
   ): Promise<T[]> {
     const batches = chunk(rows, batchSize).map((batch) =>
-      perSlot(store, batch, (row) => slotOf(lockNameFor(row)), request),
+      requestPerSlot(store, batch, (row) => slotOf(lockNameFor(row)), sendBatch),
     );
     return (await Promise.all(batches)).flat();
   };
@@ -52,16 +52,16 @@ export function createTaskReader(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): ReadTasks {
-  const inBatches = createBatcher(store, namespace);
+  const sendInBatches = createBatcher(store, namespace);
 
-  async function read(
+  async function readRecords(
     tasks: readonly Task[],
     args: readonly number[],
     options: RunOptions,
-  ): Promise<FoundTasks> {
+  ): Promise<TaskReadResult> {
     let now = 0;
     const jobLockFor = (task: Task) => chooseLockName(task, "job");
-    const found = await inBatches(tasks, TASKS_PER_SCRIPT, jobLockFor, async (batch) => {
+    const found = await sendInBatches(tasks, TASKS_PER_SCRIPT, jobLockFor, async (batch) => {
       const keys = batch.map((task) => taskKeys(namespace, task)[0] ?? "");
       const reply = decodeTaskRecords(await sendScript(store, lookScript, keys, args, options), batch.length);
       now = reply.now;
@@ -75,29 +75,34 @@ export function createTaskReader(
     includeResults: boolean,
     options: RunOptions,
     withExpiry = false,
-  ): Promise<FoundTasks> {
+  ): Promise<TaskReadResult> {
     const args = [Number(includeResults), Number(withExpiry)];
-    const firstRead = await read(tasks, args, options);
-    const ended = await findEndedRuns(store, namespace, locks, tasks, firstRead, options);
-    if (ended.length === 0) return firstRead;
+    const firstRead = await readRecords(tasks, args, options);
+    const endedRuns = await findEndedRuns(store, namespace, locks, tasks, firstRead, options);
+    if (endedRuns.length === 0) return firstRead;
     // A run may have finished normally and released its lock since the first read. If so, its outcome is recorded by
     // now, so read again before reporting any run as abandoned.
-    const { now, found } = await read(tasks, args, options);
-    const hasEnded = (run: FoundTask, i: number) => {
-      const before = firstRead.found[i];
-      return run.record.state === "running" && before && before.runId === run.runId && ended.includes(before);
+    const { now, found } = await readRecords(tasks, args, options);
+    const hasEnded = (run: DecodedTask, i: number) => {
+      const earlierRun = firstRead.found[i];
+      return (
+        run.record.state === "running" &&
+        earlierRun &&
+        earlierRun.runId === run.runId &&
+        endedRuns.includes(earlierRun)
+      );
     };
     return { now, found: found.map((run, i) => (run && hasEnded(run, i) ? asAbandoned(run) : run)) };
   };
 }
 
-function asAbandoned(run: FoundTask): FoundTask {
+function asAbandoned(run: DecodedTask): DecodedTask {
   return { ...run, record: { ...run.record, state: "abandoned" } };
 }
 
-export function chunk<T>(items: readonly T[], size: number): readonly T[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, i) =>
-    items.slice(i * size, (i + 1) * size),
+export function chunk<T>(items: readonly T[], chunkSize: number): readonly T[][] {
+  return Array.from({ length: Math.ceil(items.length / chunkSize) }, (_, i) =>
+    items.slice(i * chunkSize, (i + 1) * chunkSize),
   );
 }
 
@@ -105,9 +110,9 @@ export function chunk<T>(items: readonly T[], size: number): readonly T[][] {
 const LOCK_RETENTION_MS = 60_000;
 
 /** Tasks in request order. */
-interface FoundTasks {
+interface TaskReadResult {
   readonly now: number;
-  readonly found: readonly (FoundTask | null)[];
+  readonly found: readonly (DecodedTask | null)[];
 }
 
 /** Returns each lock's state, in `names` order, with at most one holder each. */
@@ -121,9 +126,9 @@ export async function inspectLocks(
     const commands = store.lockCommands(store, namespace, undefined);
     return Promise.all(names.map((name) => commands.inspect(name, 1, options)));
   }
-  const run = scriptCaller(store, namespace, undefined);
-  return perSlot(store, names, createSlotLookup(store, namespace), async (batch) => {
-    const reply = await run(inspectScript, "inspect", batch, [1], options);
+  const runScript = scriptCaller(store, namespace, undefined);
+  return requestPerSlot(store, names, createSlotLookup(store, namespace), async (batch) => {
+    const reply = await runScript(inspectScript, "inspect", batch, [1], options);
     return batch.length === 1 ? [decodeInspect(reply)] : decodeList(reply).map(decodeInspect);
   });
 }
@@ -138,26 +143,26 @@ async function findEndedRuns(
   namespace: string,
   locks: InspectsLocks | undefined,
   tasks: readonly Task[],
-  { now, found }: FoundTasks,
+  { now, found }: TaskReadResult,
   options: RunOptions,
-): Promise<readonly FoundTask[]> {
-  const running = found.flatMap((run, i) => {
+): Promise<readonly DecodedTask[]> {
+  const runningTasks = found.flatMap((run, i) => {
     const task = tasks[i];
     return task && run?.record.state === "running" ? { run, name: chooseLockName(task, run.lock) } : [];
   });
-  if (running.length === 0) return [];
-  const hasEnded = (run: FoundTask, lock: LockState | undefined) => {
+  if (runningTasks.length === 0) return [];
+  const hasEnded = (run: DecodedTask, lock: LockState | undefined) => {
     if ((lock?.kind ?? "unused") === "unused")
       return lock !== undefined && now - (run.record.startedAt ?? now) > LOCK_RETENTION_MS;
     return lock?.holders.every(({ fence }) => fence !== run.fence);
   };
-  const names = [...new Set(running.map(({ name }) => name))];
+  const names = [...new Set(runningTasks.map(({ name }) => name))];
   // Without permission to read locks, assume a run is active until its deadline.
-  const states = await inspectLocks(store, namespace, names, options).catch(() => []);
-  const ended = running.filter(({ name, run }) => hasEnded(run, states[names.indexOf(name)]));
-  if (!locks) return ended.map(({ run }) => run);
-  const confirmedEnded = await Promise.all(
-    ended.map(async ({ name, run }) => hasEnded(run, await locks.inspect(name).catch(() => undefined))),
+  const lockStates = await inspectLocks(store, namespace, names, options).catch(() => []);
+  const endedRuns = runningTasks.filter(({ name, run }) => hasEnded(run, lockStates[names.indexOf(name)]));
+  if (!locks) return endedRuns.map(({ run }) => run);
+  const isEndConfirmed = await Promise.all(
+    endedRuns.map(async ({ name, run }) => hasEnded(run, await locks.inspect(name).catch(() => undefined))),
   );
-  return ended.flatMap(({ run }, i) => (confirmedEnded[i] ? run : []));
+  return endedRuns.flatMap(({ run }, i) => (isEndConfirmed[i] ? run : []));
 }

@@ -1,4 +1,4 @@
-export function nodeBuffer():
+export function getNodeBuffer():
   | { isBuffer(value: unknown): boolean; from(bytes: ArrayLike<number>): Uint8Array }
   | undefined {
   return Reflect.get(globalThis, "Buffer");
@@ -16,15 +16,15 @@ export function toBase64(value: Bytes): string {
   const bytes = ArrayBuffer.isView(value)
     ? new Uint8Array(value.buffer, value.byteOffset, value.byteLength)
     : new Uint8Array(value);
-  let text = "";
+  let base64 = "";
   for (let offset = 0; offset < bytes.length; offset += BYTES_PER_CHUNK)
-    text += btoa(String.fromCharCode(...bytes.subarray(offset, offset + BYTES_PER_CHUNK)));
-  return text;
+    base64 += btoa(String.fromCharCode(...bytes.subarray(offset, offset + BYTES_PER_CHUNK)));
+  return base64;
 }
 
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
-  const characters = atob(text);
-  const bytes = new Uint8Array(characters.length);
-  for (let offset = 0; offset < bytes.length; offset++) bytes[offset] = characters.charCodeAt(offset);
+  const binaryString = atob(text);
+  const bytes = new Uint8Array(binaryString.length);
+  for (let offset = 0; offset < bytes.length; offset++) bytes[offset] = binaryString.charCodeAt(offset);
   return bytes;
 }

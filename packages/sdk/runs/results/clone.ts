@@ -5,9 +5,9 @@
 const retainedObjects = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 
 /** Clones a request or response that other code will keep using. */
-export function cloneOf<T extends { clone(): T; readonly body: object | null }>(original: T): T {
+export function cloneAndRetain<T extends { clone(): T; readonly body: object | null }>(original: T): T {
   const clone = original.clone();
-  const retained = [...(retainedObjects.get(original) ?? []), original, clone];
-  retainedObjects.set(original, retained).set(original.body ?? original, retained);
+  const objectsToRetain = [...(retainedObjects.get(original) ?? []), original, clone];
+  retainedObjects.set(original, objectsToRetain).set(original.body ?? original, objectsToRetain);
   return clone;
 }

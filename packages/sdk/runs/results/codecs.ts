@@ -1,4 +1,4 @@
-import { type Bytes, fromBase64, nodeBuffer, toBase64 } from "./bytes.ts";
+import { type Bytes, fromBase64, getNodeBuffer, toBase64 } from "./bytes.ts";
 
 export interface Codec {
   matches(value: unknown): boolean;
@@ -12,7 +12,7 @@ export interface Codec {
 /** Codecs, keyed by the type name stored with their values. The first match wins. */
 export type Codecs = Readonly<Record<string, Codec>>;
 
-const size = (collection: { size: number }) => collection.size;
+const collectionSize = (collection: { size: number }) => collection.size;
 const byteLength = (bytes: Bytes) => bytes.byteLength;
 
 /**
@@ -34,13 +34,13 @@ export const LEGACY_CODECS: Codecs = {
   URL: { matches: (value) => value instanceof URL, encode: String, decode: (text: string) => new URL(text) },
   Map: {
     matches: (value) => value instanceof Map,
-    minLength: size,
+    minLength: collectionSize,
     encode: (map: Map<unknown, unknown>) => [...map],
     decode: (entries: [unknown, unknown][]) => new Map(entries),
   },
   Set: {
     matches: (value) => value instanceof Set,
-    minLength: size,
+    minLength: collectionSize,
     encode: (set: Set<unknown>) => [...set],
     decode: (values: unknown[]) => new Set(values),
   },
@@ -84,10 +84,10 @@ const BUFFER_VIEW_NAMES = [
   "DataView",
 ];
 
-export const FULL_CODECS: Codecs = /* @__PURE__ */ fullCodecs();
+export const FULL_CODECS: Codecs = /* @__PURE__ */ createFullCodecs();
 
-function fullCodecs(): Codecs {
-  const views = BUFFER_VIEW_NAMES.map((name) => {
+function createFullCodecs(): Codecs {
+  const viewCodecs = BUFFER_VIEW_NAMES.map((name) => {
     const toView = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
     return [`base64 ${name}`, base64Codec(hasTypeTag(name), toView)];
   });
@@ -99,17 +99,17 @@ function fullCodecs(): Codecs {
     } satisfies Codec,
     "base64 ArrayBuffer": base64Codec(hasTypeTag("ArrayBuffer"), (bytes) => bytes.buffer),
     "base64 Buffer": base64Codec(isBuffer, toBuffer),
-    ...Object.fromEntries(views),
+    ...Object.fromEntries(viewCodecs),
     ...LEGACY_CODECS,
   };
 }
 
-function base64Codec(matches: Codec["matches"], restore: (bytes: Uint8Array) => unknown): Codec {
+function base64Codec(matches: Codec["matches"], fromBytes: (bytes: Uint8Array) => unknown): Codec {
   return {
     matches,
     minLength: byteLength,
     encode: toBase64,
-    decode: (text: string) => restore(fromBase64(text)),
+    decode: (text: string) => fromBytes(fromBase64(text)),
   };
 }
 
@@ -119,9 +119,9 @@ function hasTypeTag(name: string): Codec["matches"] {
 }
 
 function isBuffer(value: unknown): boolean {
-  return nodeBuffer()?.isBuffer(value) === true;
+  return getNodeBuffer()?.isBuffer(value) === true;
 }
 
 function toBuffer(bytes: ArrayLike<number>): Uint8Array {
-  return nodeBuffer()?.from(bytes) ?? Uint8Array.from(bytes);
+  return getNodeBuffer()?.from(bytes) ?? Uint8Array.from(bytes);
 }

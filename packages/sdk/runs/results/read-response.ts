@@ -1,28 +1,28 @@
 import { onAbort } from "../../core/abort.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
-type Stream = ReadableStream<Bytes>;
+type ByteStream = ReadableStream<Bytes>;
 
 /** The buffered body or, if it's too long, a stream of the entire body. */
-type ReadResult = { readonly whole: Bytes } | { readonly longer: Stream };
+type BodyReadResult = { readonly whole: Bytes } | { readonly longer: ByteStream };
 
 /** @throws The abort reason of `signal`. Aborting also cancels the body. */
-export async function readUpTo(
-  body: Stream | null,
+export async function readBodyUpTo(
+  body: ByteStream | null,
   maxBytes: number,
   signal?: AbortSignal,
-): Promise<ReadResult> {
+): Promise<BodyReadResult> {
   if (!body) return { whole: new Uint8Array() };
   signal?.throwIfAborted();
   const reader = body.getReader();
   const stopListening = signal && onAbort(signal, () => void reader.cancel().catch(() => {}));
   const chunks: Bytes[] = [];
-  let length = 0;
+  let totalBytes = 0;
   try {
     for (let result = await reader.read(); !result.done; result = await reader.read()) {
       chunks.push(result.value);
-      length += result.value.length;
-      if (length <= maxBytes) continue;
+      totalBytes += result.value.length;
+      if (totalBytes <= maxBytes) continue;
       reader.releaseLock();
       return { longer: prependChunks(chunks, body) };
     }
@@ -33,14 +33,14 @@ export async function readUpTo(
   return { whole: new Uint8Array(await new Blob(chunks).arrayBuffer()) };
 }
 
-function prependChunks(chunks: readonly Bytes[], body: Stream): Stream {
+function prependChunks(chunks: readonly Bytes[], body: ByteStream): ByteStream {
   const bufferedChunks = chunks.values();
   let bodyReader: ReadableStreamDefaultReader<Bytes> | undefined;
   return new ReadableStream({
     async pull(controller) {
-      const next = bufferedChunks.next();
-      if (next.done) bodyReader ??= body.getReader();
-      const { done, value } = (await bodyReader?.read()) ?? next;
+      const nextChunk = bufferedChunks.next();
+      if (nextChunk.done) bodyReader ??= body.getReader();
+      const { done, value } = (await bodyReader?.read()) ?? nextChunk;
       if (done || value === undefined) controller.close();
       else controller.enqueue(value);
     },

@@ -12,7 +12,7 @@ export interface StoredResult {
   readonly dropReason?: string | undefined;
 }
 
-type Path = readonly (string | number)[];
+type ValuePath = readonly (string | number)[];
 
 /** Never throws, because the work is done regardless of what it returned. */
 export function encodeResult(result: unknown, maxLength: number, codecsByType = LEGACY_CODECS): StoredResult {
@@ -22,7 +22,7 @@ export function encodeResult(result: unknown, maxLength: number, codecsByType = 
     codecs,
     path: [],
     typeEntries: [],
-    parents: new Set(),
+    ancestors: new Set(),
     length: 0,
     typesLength: 1,
     maxLength,
@@ -54,10 +54,10 @@ const MAX_TYPES_LENGTH = 1_000_000;
  */
 interface EncoderState {
   readonly codecs: readonly [string, Codecs[string]][];
-  readonly path: Path[number][];
+  readonly path: ValuePath[number][];
   /** Paths and their types as JSON, innermost first, which is the order they're restored in. */
   readonly typeEntries: string[];
-  readonly parents: Set<unknown>;
+  readonly ancestors: Set<unknown>;
   readonly maxLength: number;
   /** A lower bound on the JSON length so far. */
   length: number;
@@ -69,20 +69,20 @@ function toJsonValue(value: unknown, state: EncoderState): unknown {
     addLength(state, typeof value === "string" ? value.length + 1 : 1);
     return value;
   }
-  if (state.parents.has(value)) throw new Error("it has a circular reference");
-  state.parents.add(value);
-  const encoded = encodeByType(value, state);
-  state.parents.delete(value);
-  return encoded;
+  if (state.ancestors.has(value)) throw new Error("it has a circular reference");
+  state.ancestors.add(value);
+  const jsonValue = encodeByType(value, state);
+  state.ancestors.delete(value);
+  return jsonValue;
 }
 
 function encodeByType(value: unknown, state: EncoderState): unknown {
   const [type, codec] = state.codecs.find(([, { matches }]) => matches(value)) ?? [];
   if (type !== undefined && codec) {
     checkLength(state, codec.minLength?.(value as never) ?? 0);
-    const encoded = value === undefined ? undefined : toJsonValue(codec.encode(value as never), state);
+    const jsonValue = value === undefined ? undefined : toJsonValue(codec.encode(value as never), state);
     recordType(state, type);
-    return encoded;
+    return jsonValue;
   }
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) {
@@ -90,9 +90,9 @@ function encodeByType(value: unknown, state: EncoderState): unknown {
     return Array.from(value, (child, i) => encodeChild(i, child, state));
   }
   const { toJSON } = value as { toJSON?: unknown };
-  const data: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
-  if (data !== value) return toJsonValue(data, state);
-  if (isOpaque(value)) throw new Error(`it contains a ${className(value)}`);
+  const toJsonResult: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
+  if (toJsonResult !== value) return toJsonValue(toJsonResult, state);
+  if (hasHiddenContent(value)) throw new Error(`it contains a ${className(value)}`);
   addLength(state, 2);
   return Object.fromEntries(
     Object.keys(value).map((key) => [key, encodeChild(key, Reflect.get(value, key), state)]),
@@ -101,21 +101,21 @@ function encodeByType(value: unknown, state: EncoderState): unknown {
 
 function encodeChild(key: string | number, child: unknown, state: EncoderState): unknown {
   state.path.push(key);
-  const encoded = toJsonValue(child, state);
+  const jsonValue = toJsonValue(child, state);
   state.path.pop();
   // JSON omits fields without a value, so their keys don't count toward the length.
-  const hasValue = !["undefined", "function", "symbol"].includes(typeof encoded);
+  const hasValue = !["undefined", "function", "symbol"].includes(typeof jsonValue);
   if (typeof key === "string" && hasValue) addLength(state, key.length + '"":'.length);
-  return encoded;
+  return jsonValue;
 }
 
-function addLength(state: EncoderState, characters: number): void {
-  checkLength(state, characters);
-  state.length += characters;
+function addLength(state: EncoderState, addedLength: number): void {
+  checkLength(state, addedLength);
+  state.length += addedLength;
 }
 
-function checkLength({ length, maxLength }: EncoderState, characters: number): void {
-  if (length + characters > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
+function checkLength({ length, maxLength }: EncoderState, addedLength: number): void {
+  if (length + addedLength > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
 }
 
 function recordType(state: EncoderState, type: string): void {
@@ -130,7 +130,7 @@ function isPlainValue(value: unknown): boolean {
 }
 
 /** Whether an object has content outside its fields, like a Response or Error. */
-function isOpaque(value: object): boolean {
+function hasHiddenContent(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
   // `Symbol.toStringTag` identifies built-in classes. Instances of user classes are stored as their fields.
@@ -147,7 +147,7 @@ export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;
   try {
     const root = { value: JSON.parse(json) as unknown };
-    for (const [path, type] of JSON.parse(types ?? "[]") as [Path, string][])
+    for (const [path, type] of JSON.parse(types ?? "[]") as [ValuePath, string][])
       restoreTypedValue(root, ["value", ...path], type);
     return root.value;
   } catch {
@@ -156,13 +156,13 @@ export function decodeResult(json: string | null, types?: string): unknown {
 }
 
 /** Follows only own properties, so keys like `__proto__` are treated as data. */
-function restoreTypedValue(root: object, path: Path, type: string): void {
-  const getOwn = (parent: object, key: string | number) =>
+function restoreTypedValue(root: object, path: ValuePath, type: string): void {
+  const getOwnProperty = (parent: object, key: string | number) =>
     Object.getOwnPropertyDescriptor(parent, key)?.value;
-  const parent: object = path.slice(0, -1).reduce(getOwn, root);
+  const parent: object = path.slice(0, -1).reduce(getOwnProperty, root);
   const key = path.at(-1) ?? "";
   // Leave types from newer versions as plain JSON.
   if (!Object.hasOwn(FULL_CODECS, type)) return;
-  const value = FULL_CODECS[type]?.decode(getOwn(parent, key) as never);
+  const value = FULL_CODECS[type]?.decode(getOwnProperty(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });
 }

@@ -27,57 +27,66 @@ export class ThrownSuccess {
   }
 }
 
-const NOT_FOUND = 404;
-const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
+const NOT_FOUND_STATUS = 404;
+const NEXT_REDIRECT_PATTERN = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
 /**
  * The digests that `notFound()` throws: the first in Next.js 15+, the second in earlier versions. `unauthorized()` and
  * `forbidden()` are excluded because they mean nothing was done.
  */
-const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
+const NEXT_NOT_FOUND_DIGESTS: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
 /** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
 const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
-export function asThrownSuccess(thrown: unknown): ThrownSuccess | undefined {
-  if (typeof thrown !== "object" || thrown === null) return undefined;
-  const stored = describeNext(thrown) ?? describeResponse(thrown) ?? describeSvelteKit(thrown);
-  return stored && new ThrownSuccess(thrown, stored);
+export function asThrownSuccess(thrownValue: unknown): ThrownSuccess | undefined {
+  if (typeof thrownValue !== "object" || thrownValue === null) return undefined;
+  const storedThrow =
+    describeNextJsThrow(thrownValue) ??
+    describeResponseThrow(thrownValue) ??
+    describeSvelteKitThrow(thrownValue);
+  return storedThrow && new ThrownSuccess(thrownValue, storedThrow);
 }
 
-function describeNext({ digest }: { digest?: unknown }): StoredThrow | undefined {
+function describeNextJsThrow({ digest }: { digest?: unknown }): StoredThrow | undefined {
   if (typeof digest !== "string") return undefined;
-  if (NEXT_NOT_FOUND.includes(digest)) return { form: "next", digest, status: NOT_FOUND };
+  if (NEXT_NOT_FOUND_DIGESTS.includes(digest)) return { form: "next", digest, status: NOT_FOUND_STATUS };
   if (!digest.startsWith("NEXT_REDIRECT;")) return undefined;
-  const [, location, status = 307] = NEXT_REDIRECT.exec(digest) ?? [];
+  const [, location, status = 307] = NEXT_REDIRECT_PATTERN.exec(digest) ?? [];
   return { form: "next", digest, status: Number(status), ...(location !== undefined && { location }) };
 }
 
-function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }): StoredThrow | undefined {
+function describeResponseThrow(thrownValue: {
+  type?: unknown;
+  init?: ResponseInit | null;
+}): StoredThrow | undefined {
   // React Router's `data(…, { status: 404 })`.
-  if (thrown.type === "DataWithResponseInit" && thrown.init?.status === NOT_FOUND)
-    return { form: "response", status: NOT_FOUND };
+  if (thrownValue.type === "DataWithResponseInit" && thrownValue.init?.status === NOT_FOUND_STATUS)
+    return { form: "response", status: NOT_FOUND_STATUS };
   // A response with a URL came from `fetch`. Throwing one means that an outgoing request failed, so it isn't a success.
-  if (!(thrown instanceof Response) || thrown.url !== "") return undefined;
-  const { status, headers } = thrown;
+  if (!(thrownValue instanceof Response) || thrownValue.url !== "") return undefined;
+  const { status, headers } = thrownValue;
   const location = headers.get("location");
   if (isRedirect(status) && location !== null) {
     const navigationHeaders = [...headers].filter(([name]) => NAVIGATION_HEADERS.includes(name));
     return { form: "response", status, location, headers: Object.fromEntries(navigationHeaders) };
   }
-  return status === NOT_FOUND ? { form: "response", status } : undefined;
+  return status === NOT_FOUND_STATUS ? { form: "response", status } : undefined;
 }
 
 /**
  * Recognizes SvelteKit's thrown objects by shape, because minification changes their class names. They don't extend
  * Error, and they have exactly the fields checked below.
  */
-function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): StoredThrow | undefined {
-  if (thrown instanceof Error) return undefined;
-  const { status, location } = thrown;
-  const fields = Object.keys(thrown).sort().join();
-  if (fields === "location,status" && isRedirect(status) && typeof location === "string")
+function describeSvelteKitThrow(thrownValue: {
+  status?: unknown;
+  location?: unknown;
+}): StoredThrow | undefined {
+  if (thrownValue instanceof Error) return undefined;
+  const { status, location } = thrownValue;
+  const fieldNames = Object.keys(thrownValue).sort().join();
+  if (fieldNames === "location,status" && isRedirect(status) && typeof location === "string")
     return { form: "sveltekit", status, location };
-  const isClassInstance = Object.getPrototypeOf(thrown) !== Object.prototype;
-  if (fields === "body,status" && status === NOT_FOUND && isClassInstance)
+  const isClassInstance = Object.getPrototypeOf(thrownValue) !== Object.prototype;
+  if (fieldNames === "body,status" && status === NOT_FOUND_STATUS && isClassInstance)
     return { form: "sveltekit", status };
   return undefined;
 }
@@ -91,16 +100,16 @@ export function toThrownResponse({ status, location }: StoredThrow): ThrownAnswe
 }
 
 /** Returns the value to throw on replay, so later callers get the same redirect or 404. */
-export function recreateThrow(stored: StoredThrow): unknown {
-  const { status, location } = stored;
-  if (stored.form === "next") {
-    const message = location === undefined ? stored.digest : "NEXT_REDIRECT";
-    return Object.assign(new Error(message), { digest: stored.digest });
+export function recreateThrow(storedThrow: StoredThrow): unknown {
+  const { status, location } = storedThrow;
+  if (storedThrow.form === "next") {
+    const message = location === undefined ? storedThrow.digest : "NEXT_REDIRECT";
+    return Object.assign(new Error(message), { digest: storedThrow.digest });
   }
-  if (stored.form === "response")
+  if (storedThrow.form === "response")
     return new Response(null, {
       status,
-      headers: location === undefined ? {} : { ...stored.headers, location },
+      headers: location === undefined ? {} : { ...storedThrow.headers, location },
     });
   const message =
     'An earlier call with this key ended with SvelteKit\'s redirect() or error(). Pass the "rethrow" option to ' +

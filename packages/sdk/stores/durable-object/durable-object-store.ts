@@ -2,7 +2,7 @@ import { onAbort } from "../../core/abort.ts";
 import { systemClock } from "../../core/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { withRetries } from "../../core/store/retry.ts";
-import { DEFAULT_POLICY } from "../../core/store/retry-options.ts";
+import { DEFAULT_RETRY_POLICY } from "../../core/store/retry-options.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
 import { createSubscribe, type ListenEvents } from "../../core/store/subscribe.ts";
 import { withTimeLimit } from "../../core/store/time-limit.ts";
@@ -15,20 +15,20 @@ import {
   toRetryableFailure,
   unexpectedResponseError,
 } from "./failures.ts";
-import { encode } from "./json.ts";
+import { encodeTaggedJson } from "./json.ts";
 import { checkNotOverloaded, clearOverload, recordOverload } from "./overload.ts";
-import type { HoldfastBinding, Stub } from "./platform.ts";
+import type { DurableObjectStub, HoldfastBinding } from "./platform.ts";
 import {
   decodeResponse,
   OBJECT_URL,
   PROTOCOL_VERSION,
+  protocolVersionOf,
   versionHeaders,
   versionMismatchError,
-  versionOf,
 } from "./protocol.ts";
 
 /** Per-request timeout, matching the other stores. */
-const TIMEOUT_MS = 5000;
+const REQUEST_TIMEOUT_MS = 5000;
 
 /**
  * Creates a store backed by {@link HoldfastObject} Durable Objects, so a Worker doesn't need a database or secret.
@@ -69,8 +69,10 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
   if (isStore(binding)) return binding;
   if (binding !== undefined) checkBinding(binding);
   return {
-    ...createCommandStore("durableObjectStore()", (call, options) => send(binding, call, options)),
-    subscribe: createSubscribe(systemClock, TIMEOUT_MS, (...request) => listen(binding, ...request)),
+    ...createCommandStore("durableObjectStore()", (call, options) => sendCommand(binding, call, options)),
+    subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...request) =>
+      listenToChannel(binding, ...request),
+    ),
     reportsRetries: true,
   };
 }
@@ -80,19 +82,23 @@ function isStore(binding: HoldfastBinding | Store): binding is Store {
   return Object.hasOwn(Object(binding), "lockCommands");
 }
 
-async function send(binding: HoldfastBinding, call: CommandCall, options: RunOptions): Promise<unknown> {
+async function sendCommand(
+  binding: HoldfastBinding,
+  call: CommandCall,
+  options: RunOptions,
+): Promise<unknown> {
   checkBinding(binding);
-  const request = { method: "POST", headers: versionHeaders(), body: encode(call) };
+  const request = { method: "POST", headers: versionHeaders(), body: encodeTaggedJson(call) };
   const { status, version, text } = await withRetries(
     systemClock,
-    DEFAULT_POLICY,
-    TIMEOUT_MS,
+    DEFAULT_RETRY_POLICY,
+    REQUEST_TIMEOUT_MS,
     options,
-    async (limitMs) => {
+    async (timeLimitMs) => {
       options.signal?.throwIfAborted();
       checkNotOverloaded(binding, call);
       options.onSend?.();
-      return withTimeLimit(systemClock, limitMs, options, async (signal) => {
+      return withTimeLimit(systemClock, timeLimitMs, options, async (signal) => {
         try {
           const response = await newStub(binding, call.namespace).fetch(OBJECT_URL, {
             ...request,
@@ -100,7 +106,11 @@ async function send(binding: HoldfastBinding, call: CommandCall, options: RunOpt
           });
           clearOverload(binding, call.namespace);
           return {
-            answer: { status: response.status, version: versionOf(response), text: await response.text() },
+            answer: {
+              status: response.status,
+              version: protocolVersionOf(response),
+              text: await response.text(),
+            },
           };
         } catch (error) {
           if (Object(error).overloaded && !isQuotaFailure(error))
@@ -115,7 +125,7 @@ async function send(binding: HoldfastBinding, call: CommandCall, options: RunOpt
   return decodeResponse(text);
 }
 
-async function listen(
+async function listenToChannel(
   binding: HoldfastBinding,
   channel: string,
   { ready, heard }: ListenEvents,
@@ -133,7 +143,7 @@ async function listen(
   if (!socket) return;
   socket.accept();
   try {
-    if (signal.aborted || versionOf(response) !== PROTOCOL_VERSION) return;
+    if (signal.aborted || protocolVersionOf(response) !== PROTOCOL_VERSION) return;
     await new Promise((resolve) => {
       socket.addEventListener("message", ({ data }) => heard(String(data)));
       socket.addEventListener("close", resolve);
@@ -147,7 +157,7 @@ async function listen(
 }
 
 /** Each try needs a new stub. A stub stays broken after an error, and only the request that created it can use it. */
-function newStub(binding: HoldfastBinding, namespace: string): Stub {
+function newStub(binding: HoldfastBinding, namespace: string): DurableObjectStub {
   // Guard keys have no namespace, so they use the default object.
-  return binding.get(binding.idFromName(namespace || DEFAULT_NAMESPACE) as never) as Stub;
+  return binding.get(binding.idFromName(namespace || DEFAULT_NAMESPACE) as never) as DurableObjectStub;
 }

@@ -21,9 +21,9 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   // Checking `idFromName` isn't enough, because stubs and service bindings appear to have every method. They also have
   // `fetch`, which a Durable Object binding doesn't.
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
-  const received = binding === undefined ? "undefined" : "something else";
+  const receivedDescription = binding === undefined ? "undefined" : "something else";
   throw invalid(
-    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${received}. ` +
+    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${receivedDescription}. ` +
       'A "store" function gets env as its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, ' +
       `use c.env. If you're using the right env, the binding may be missing. ${BINDING_INSTRUCTIONS} ` +
       "In Node tests, replace the binding in env with a memoryStore().",
@@ -31,11 +31,15 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
 }
 
 /** A development server sends 503 if it can't find the Worker. */
-export function unexpectedResponseError(status: number, text: string, body: string): HoldfastError {
+export function unexpectedResponseError(
+  status: number,
+  responseText: string,
+  requestBody: string,
+): HoldfastError {
   if (status !== 503) return wrongClassError(`it returned HTTP ${status}`);
   const message = withExplanation(
     "durableObjectStore's binding returned 503",
-    safeErrorMessage(text, [body]),
+    safeErrorMessage(responseText, [requestBody]),
   );
   return invalid(
     `${message}. If the binding sets script_name, that Worker probably isn't running. Start it with wrangler dev.`,
@@ -54,7 +58,7 @@ function wrongClassError(explanation: string, options?: ErrorOptions): HoldfastE
 }
 
 /** Properties the runtime adds to errors from Durable Object calls. */
-interface ObjectError extends Error {
+interface DurableObjectError extends Error {
   readonly retryable?: boolean;
   readonly overloaded?: boolean;
   readonly durableObjectReset?: boolean;
@@ -74,41 +78,46 @@ export function isQuotaFailure(error: unknown): boolean {
  * that Cloudflare support needs. If the binding points to the wrong class, the error may echo the request, so an error
  * that contains a secret is sanitized.
  */
-export function explainFailure(error: unknown, body: string): string {
+export function explainFailure(error: unknown, requestBody: string): string {
   const message = String(Object(error).message ?? error);
-  return containsSecret(error, { token: "", body })
-    ? safeErrorMessage(message, [body])
+  return containsSecret(error, { token: "", body: requestBody })
+    ? safeErrorMessage(message, [requestBody])
     : message.replace(/\.$/, "");
 }
 
 /**
  * Returns the failure if it's retryable.
  *
- * @param body - The request body, whose secrets must stay out of the error.
+ * @param requestBody - The request body, whose secrets must stay out of the error.
  * @throws HoldfastError for any other failure.
  */
-export function toRetryableFailure(error: unknown, body: string): TryFailure {
-  const { message = String(error), retryable, overloaded, durableObjectReset } = Object(error) as ObjectError;
-  const explanation = explainFailure(error, body);
-  const text = `the Durable Object failed: ${explanation}`;
-  const cause = containsSecret(error, { token: "", body }) ? undefined : error;
+export function toRetryableFailure(error: unknown, requestBody: string): TryFailure {
+  const {
+    message = String(error),
+    retryable,
+    overloaded,
+    durableObjectReset,
+  } = Object(error) as DurableObjectError;
+  const explanation = explainFailure(error, requestBody);
+  const failureMessage = `the Durable Object failed: ${explanation}`;
+  const cause = containsSecret(error, { token: "", body: requestBody }) ? undefined : error;
   // Check this before the error's flags: a retry would fail even if the runtime also reset the object.
   if (isQuotaFailure(error)) {
     const advice = SPENDING_CAP_ERROR.test(message)
       ? "Raise the cap"
       : "Change your plan, or wait for the daily reset at 00:00 UTC";
-    throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
+    throw new HoldfastError("refused", `${failureMessage}. ${advice}.`, { cause, reason: "quota" });
   }
   if (overloaded) throw overloadError(explanation, { cause });
   // These errors are only identifiable by message.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
     throw wrongClassError(explanation, { cause });
   if (/SQLITE_FULL/.test(message))
-    throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
+    throw new HoldfastError("refused", `${failureMessage}.`, { cause, reason: "out-of-memory" });
   // Commands are idempotent, so errors we'd retry on Redis are retried even without a `retryable` flag.
   if (/^internal error/.test(message))
-    return { retry: "network", text: text + MISSING_EXPORT_HINT, cause, isOutage: false };
+    return { retry: "network", text: failureMessage + MISSING_EXPORT_HINT, cause, isOutage: false };
   if (retryable || durableObjectReset || isNetworkError(Object(error)))
-    return { retry: "network", text, cause };
-  throw new HoldfastError("unavailable", `${text}.`, { cause });
+    return { retry: "network", text: failureMessage, cause };
+  throw new HoldfastError("unavailable", `${failureMessage}.`, { cause });
 }

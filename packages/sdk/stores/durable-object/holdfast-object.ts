@@ -1,18 +1,18 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
-import { COMMANDS, type CommandCall, execute } from "../memory/commands.ts";
+import { COMMANDS, type CommandCall, executeCommand } from "../memory/commands.ts";
 import { checkStorage, isQuotaFailure } from "./failures.ts";
-import { decode } from "./json.ts";
-import type { ObjectState, Socket } from "./platform.ts";
+import { decodeTaggedJson } from "./json.ts";
+import type { DurableObjectState, Socket } from "./platform.ts";
 import {
   type Answer,
   encodeResponse,
   PROTOCOL_VERSION,
+  protocolVersionOf,
   versionMismatchError,
-  versionOf,
 } from "./protocol.ts";
-import { acceptSubscriber, commandChannels } from "./sockets.ts";
+import { acceptSubscriber, createBufferedChannels } from "./sockets.ts";
 import { StoredDatabase } from "./storage/stored-database.ts";
-import { ensureSweepScheduled, sweep } from "./storage/sweep.ts";
+import { ensureSweepScheduled, sweepExpiredRecords } from "./storage/sweep.ts";
 
 /**
  * The Durable Object behind {@link durableObjectStore}. Export it from your Worker's main module, and declare it in the
@@ -44,11 +44,11 @@ export class HoldfastObject {
    * @internal
    */
   declare readonly __DURABLE_OBJECT_BRAND: never;
-  readonly #state: ObjectState;
+  readonly #state: DurableObjectState;
 
   /** Called by the runtime with the object's `DurableObjectState`. */
   constructor(state: object, _env?: unknown) {
-    this.#state = state as ObjectState;
+    this.#state = state as DurableObjectState;
   }
 
   /** Runs a command or opens a subscription for {@link durableObjectStore}. */
@@ -58,7 +58,7 @@ export class HoldfastObject {
       checkCallerVersion(request);
       const channel = new URL(request.url).searchParams.get("channel");
       if (channel !== null) return acceptSubscriber(this.#state, channel);
-      return encodeResponse(await this.#run(decode(body) as CommandCall));
+      return encodeResponse(await this.#runCommand(decodeTaggedJson(body) as CommandCall));
     } catch (error) {
       // Rethrow anything but a HoldfastError. The runtime logs it and tells the caller whether to retry.
       if (!(error instanceof HoldfastError)) throw error;
@@ -68,7 +68,7 @@ export class HoldfastObject {
 
   /** Deletes expired records. */
   async alarm(): Promise<void> {
-    await sweep(this.#state.storage, Date.now());
+    await sweepExpiredRecords(this.#state.storage, Date.now());
   }
 
   /** Completes the close handshake when a subscriber disconnects. */
@@ -77,27 +77,27 @@ export class HoldfastObject {
   }
 
   /** Nothing is awaited between the first read and the last message, so commands can't interleave. */
-  async #run(call: CommandCall): Promise<Answer> {
+  async #runCommand(call: CommandCall): Promise<Answer> {
     if (!Object.hasOwn(COMMANDS, call.command))
       throw versionMismatchError("the Worker", "its Durable Object");
     const { storage } = this.#state;
     checkStorage(storage);
     const now = Date.now();
-    const channels = commandChannels(this.#state);
+    const channels = createBufferedChannels(this.#state);
     const database = new StoredDatabase(storage, channels);
     let result: Answer;
     try {
-      result = { reply: execute(database, now, call) };
+      result = { reply: executeCommand(database, now, call) };
     } catch (error) {
       // A command can grant the lock to waiters before it throws `kind-mismatch`, so its changes must still be saved.
       // Any other error discards the changes.
       if (!hasCode(error, "kind-mismatch")) throw error;
       result = toErrorResult(error);
     }
-    const hasWritten = database.save();
+    const hasSavedChanges = database.save();
     // The runtime holds back messages and the response until the writes are durable.
     channels.flush();
-    if (!hasWritten) return result;
+    if (!hasSavedChanges) return result;
     // Ignore quota errors, because the command is already stored. A later write sets the alarm.
     await ensureSweepScheduled(storage, now).catch((error) => {
       if (!isQuotaFailure(error)) throw error;
@@ -107,7 +107,7 @@ export class HoldfastObject {
 }
 
 function checkCallerVersion(request: Request): void {
-  const version = versionOf(request);
+  const version = protocolVersionOf(request);
   if (version === 0) throw invalid("HoldfastObject only accepts requests from durableObjectStore(binding).");
   if (version > PROTOCOL_VERSION) throw versionMismatchError("the Worker", "its Durable Object");
 }

@@ -2,26 +2,26 @@
 // is encoded as an object with a `$` key. A user's object that already has a `$` key is wrapped too, so it isn't
 // mistaken for one of them.
 
-type Tagged =
+type TaggedValue =
   | { readonly $: "Map" | "Object"; readonly entries: [string, unknown][] }
   | { readonly $: "Infinity" | "undefined" };
 
-export function encode(value: unknown): string {
-  return JSON.stringify(value, tag);
+export function encodeTaggedJson(value: unknown): string {
+  return JSON.stringify(value, tagReplacer);
 }
 
-export function decode(text: string): unknown {
-  return JSON.parse(text, untag);
+export function decodeTaggedJson(text: string): unknown {
+  return JSON.parse(text, untagReviver);
 }
 
-function tag(this: unknown, _key: string, value: unknown): unknown {
+function tagReplacer(this: unknown, _key: string, value: unknown): unknown {
   if (value instanceof Map) return { $: "Map", entries: [...value] };
   if (value === Number.POSITIVE_INFINITY) return { $: "Infinity" };
   if (value === undefined && Array.isArray(this)) return { $: "undefined" };
   return isTagged(value) ? { $: "Object", entries: Object.entries(value) } : value;
 }
 
-function untag(_key: string, value: unknown): unknown {
+function untagReviver(_key: string, value: unknown): unknown {
   // When this reviver returns `undefined`, `JSON.parse` leaves a hole in the array. A later `map` call would skip that
   // element, so spread the array to fill its holes with `undefined`.
   if (Array.isArray(value)) return [...value];
@@ -31,6 +31,6 @@ function untag(_key: string, value: unknown): unknown {
   return value.$ === "Infinity" ? Number.POSITIVE_INFINITY : undefined;
 }
 
-function isTagged(value: unknown): value is Tagged {
+function isTagged(value: unknown): value is TaggedValue {
   return typeof value === "object" && value !== null && Object.hasOwn(value, "$");
 }

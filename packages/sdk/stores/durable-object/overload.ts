@@ -22,26 +22,26 @@ const ESSENTIAL_COMMANDS: readonly CommandCall["command"][] = [
   "finish-and-release-job",
 ];
 
-interface Overload {
+interface OverloadRecord {
   readonly at: number;
   readonly explanation: string;
 }
 
 /** When each namespace's object was overloaded. Keyed by binding because a Worker may create a store per request. */
-const overloads = new WeakMap<HoldfastBinding, Map<string, Overload>>();
+const overloadsByBinding = new WeakMap<HoldfastBinding, Map<string, OverloadRecord>>();
 
 export function recordOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
-  const overload: Overload = { at: systemClock.now(), explanation };
-  overloads.set(binding, (overloads.get(binding) ?? new Map()).set(namespace, overload));
+  const overload: OverloadRecord = { at: systemClock.now(), explanation };
+  overloadsByBinding.set(binding, (overloadsByBinding.get(binding) ?? new Map()).set(namespace, overload));
 }
 
 export function clearOverload(binding: HoldfastBinding, namespace: string): void {
-  overloads.get(binding)?.delete(namespace);
+  overloadsByBinding.get(binding)?.delete(namespace);
 }
 
 /** @throws HoldfastError `unavailable` if the call must not be sent now. */
 export function checkNotOverloaded(binding: HoldfastBinding, { namespace, command }: CommandCall): void {
-  const overload = overloads.get(binding)?.get(namespace);
+  const overload = overloadsByBinding.get(binding)?.get(namespace);
   if (overload === undefined || ESSENTIAL_COMMANDS.includes(command)) return;
   // A Worker's clock can move backward.
   if (Math.abs(systemClock.now() - overload.at) < COOLDOWN_MS) throw overloadError(overload.explanation);

@@ -8,7 +8,7 @@ export interface HoldfastBinding {
   get(id: never): unknown;
 }
 
-export interface Stub {
+export interface DurableObjectStub {
   fetch(url: string, init: RequestInit): Promise<Response & { readonly webSocket?: Socket | null }>;
 }
 
@@ -28,7 +28,7 @@ export interface Storage {
   setAlarm(time: number): Promise<void>;
 }
 
-export interface ObjectState {
+export interface DurableObjectState {
   readonly storage: Storage;
   acceptWebSocket(socket: Socket, tags: string[]): void;
   getWebSockets(tag: string): Socket[];

@@ -1,5 +1,5 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
-import { decode, encode } from "./json.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "./json.ts";
 
 // The protocol between a Worker and its Durable Object. A command POSTs a `Call` and receives an `Answer`. A
 // subscription is a WebSocket that relays messages verbatim from the channel named in the URL.
@@ -23,17 +23,17 @@ export function versionHeaders(): Record<string, string> {
   return { [VERSION_HEADER]: String(PROTOCOL_VERSION) };
 }
 
-export function versionOf({ headers }: Request | Response): number {
+export function protocolVersionOf({ headers }: Request | Response): number {
   return Number(headers.get(VERSION_HEADER)) || 0;
 }
 
 export function encodeResponse(result: Answer): Response {
-  return new Response(encode(result), { headers: versionHeaders() });
+  return new Response(encodeTaggedJson(result), { headers: versionHeaders() });
 }
 
 /** @throws HoldfastError if the object responded with an error. */
 export function decodeResponse(text: string): unknown {
-  const result = decode(text) as Answer;
+  const result = decodeTaggedJson(text) as Answer;
   if ("error" in result) throw new HoldfastError(result.error.code, result.error.message);
   return result.reply;
 }

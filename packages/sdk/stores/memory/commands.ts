@@ -1,12 +1,12 @@
 import { ignoreUnreadable } from "../../core/commands/lock-scripts.ts";
 import type { Claim, Target } from "../../core/commands/target.ts";
-import { buildKeys } from "../../core/names.ts";
+import { buildLockKeys } from "../../core/names.ts";
 import { isTaskLock } from "../../runs/commands/keys.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
 import type { CommandContext, Database } from "./database/database.ts";
 import { namesTable } from "./database/names.ts";
 import { first } from "./first.ts";
-import { guard } from "./guard.ts";
+import { runGuardedAction } from "./guard.ts";
 import { begin } from "./jobs/begin.ts";
 import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/combined.ts";
 import { finish } from "./jobs/finish.ts";
@@ -15,11 +15,11 @@ import { readHistory, readJobs, readTaskRecord } from "./jobs/read.ts";
 import { removeJob } from "./jobs/remove.ts";
 import { forget, reopen } from "./jobs/reset.ts";
 import { readWithRunningAttempts } from "./jobs/running-attempt.ts";
-import { latch } from "./latch.ts";
+import { runLatchCommand } from "./latch.ts";
 import { acquire } from "./lock/acquire.ts";
 import { acquireAll } from "./lock/acquire-all.ts";
 import { forceRelease, resize } from "./lock/admin.ts";
-import { inspect, summarize } from "./lock/inspect.ts";
+import { inspect, summarizeLock } from "./lock/inspect.ts";
 import { cancel, convert, extend, type LeaseExtension, release } from "./lock/leases.ts";
 import { findLock } from "./lock/lock.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
@@ -44,14 +44,14 @@ export const COMMANDS = {
   inspect,
   "inspect-all": (context: CommandContext, lockNames: readonly string[], limit: number) =>
     lockNames.map((name) => inspectIfLock(context, name, limit)),
-  "list-keys": listKeys,
+  "list-keys": listLockKeys,
   "list-locks": (context: CommandContext, lockNames: readonly string[]) =>
-    lockNames.flatMap((name) => summarize(context, name) ?? []),
-  latch,
+    lockNames.flatMap((name) => summarizeLock(context, name) ?? []),
+  latch: runLatchCommand,
 
   "acquire-and-read": acquireAndRead,
   "write-and-release": writeAndRelease,
-  guard,
+  guard: runGuardedAction,
 
   first,
 
@@ -66,23 +66,25 @@ export const COMMANDS = {
   begin,
   finish,
   "remove-job": removeJob,
-  reopen: (context: CommandContext, task: Task, force: boolean, lostIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostIds, (hasEnded) => reopen(context, task, force, hasEnded)),
+  reopen: (context: CommandContext, task: Task, force: boolean, lostAttemptIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => reopen(context, task, force, hasEnded)),
   look: (
     context: CommandContext,
     tasks: readonly Task[],
     results: boolean,
-    lostIds: readonly string[],
+    lostAttemptIds: readonly string[],
     details = false,
   ) =>
-    readWithRunningAttempts(context, lostIds, (hasEnded) => ({
+    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => ({
       now: context.now,
       records: tasks.map((task) => readTaskRecord(context, task, { results, details }, hasEnded)),
     })),
-  history: (context: CommandContext, job: string, limit: number, lostIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostIds, (hasEnded) => readHistory(context, job, limit, hasEnded)),
-  jobs: (context: CommandContext, query: Parameters<typeof readJobs>[1], lostIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostIds, (hasEnded) => readJobs(context, query, hasEnded)),
+  history: (context: CommandContext, job: string, limit: number, lostAttemptIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) =>
+      readHistory(context, job, limit, hasEnded),
+    ),
+  jobs: (context: CommandContext, query: Parameters<typeof readJobs>[1], lostAttemptIds: readonly string[]) =>
+    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => readJobs(context, query, hasEnded)),
 };
 
 export type Commands = typeof COMMANDS;
@@ -93,9 +95,16 @@ export interface CommandCall {
   readonly args: readonly unknown[];
 }
 
-export function execute(database: Database, now: number, { namespace, command, args }: CommandCall): unknown {
-  const run = COMMANDS[command] as (context: CommandContext, ...args: readonly unknown[]) => unknown;
-  return run({ database, namespace, now }, ...args);
+export function executeCommand(
+  database: Database,
+  now: number,
+  { namespace, command, args }: CommandCall,
+): unknown {
+  const commandHandler = COMMANDS[command] as (
+    context: CommandContext,
+    ...args: readonly unknown[]
+  ) => unknown;
+  return commandHandler({ database, namespace, now }, ...args);
 }
 
 function inspectIfLock(context: CommandContext, name: string, limit: number) {
@@ -107,7 +116,7 @@ function inspectIfLock(context: CommandContext, name: string, limit: number) {
 }
 
 /** Returns the next cursor and one page of lock names as Redis keys, filtered by `prefix`. */
-function listKeys(
+function listLockKeys(
   context: CommandContext,
   cursor: string,
   prefix: string,
@@ -115,7 +124,7 @@ function listKeys(
 ): [string, ...string[]] {
   const page = namesTable(context).scan(cursor, count);
   const listedNames = page.keys.filter((name) => !isFreeTaskLock(context, name));
-  const keys = listedNames.map((name) => buildKeys(context.namespace, name)[0] as string);
+  const keys = listedNames.map((name) => buildLockKeys(context.namespace, name)[0] as string);
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 

@@ -2,19 +2,19 @@ import type { FirstRequest } from "../../first/commands/first-command.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 
-export interface FirstRecord {
+export interface FirstClaim {
   readonly callId: string;
   readonly keptUntil: number;
 }
 
-export function firstsTable(context: CommandContext): Table<FirstRecord> {
+export function firstClaimsTable(context: CommandContext): Table<FirstClaim> {
   return openTable(context, "firsts");
 }
 
 /** Claims the key if it's free, and returns whether this call owns it. Retries get the same result. */
 export function first(context: CommandContext, { key, callId, forMs }: FirstRequest): boolean {
-  const existing = firstsTable(context).get(key);
-  if (existing) return existing.callId === callId;
-  firstsTable(context).set(key, { callId, keptUntil: context.now + forMs });
+  const existingClaim = firstClaimsTable(context).get(key);
+  if (existingClaim) return existingClaim.callId === callId;
+  firstClaimsTable(context).set(key, { callId, keptUntil: context.now + forMs });
   return true;
 }

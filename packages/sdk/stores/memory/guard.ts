@@ -29,22 +29,22 @@ export function fencesTable(context: CommandContext): Table<FenceRecord> {
 }
 
 /** Reads, writes or deletes a key, unless it was used with a greater fencing token. */
-export function guard(
+export function runGuardedAction(
   context: CommandContext,
   { key, fence, writer, number, keepMs, action }: GuardRequest,
 ): GuardReply {
   const { now } = context;
-  let record = fencesTable(context).get(key);
-  if (record && record.fence > fence) return { fence: record.fence, value: null };
-  if (!record || record.fence < fence) {
-    record = { fence, writes: new Map(), keptUntil: now + keepMs };
-    fencesTable(context).set(key, record);
+  let fenceRecord = fencesTable(context).get(key);
+  if (fenceRecord && fenceRecord.fence > fence) return { fence: fenceRecord.fence, value: null };
+  if (!fenceRecord || fenceRecord.fence < fence) {
+    fenceRecord = { fence, writes: new Map(), keptUntil: now + keepMs };
+    fencesTable(context).set(key, fenceRecord);
   }
   if (action.type === "get") return { fence, value: valuesTable(context).get(key)?.text ?? null };
 
-  if (number > (record.writes.get(writer) ?? 0)) {
-    record.writes.set(writer, number);
-    record.keptUntil = now + keepMs;
+  if (number > (fenceRecord.writes.get(writer) ?? 0)) {
+    fenceRecord.writes.set(writer, number);
+    fenceRecord.keptUntil = now + keepMs;
     if (action.type === "delete") valuesTable(context).delete(key);
     else valuesTable(context).set(key, { text: action.value, keptUntil: now + (action.ttlMs ?? Infinity) });
   }

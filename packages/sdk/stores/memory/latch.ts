@@ -1,7 +1,7 @@
 import { latchChannel } from "../../core/commands/channels.ts";
 import type { LatchAsk } from "../../core/commands/lock-commands.ts";
 import { type CommandContext, publish } from "./database/database.ts";
-import { kindMismatch, namesTable } from "./database/names.ts";
+import { kindMismatchError, namesTable } from "./database/names.ts";
 
 /** A latch is created by its first countdown. It opens at zero and stays open until it expires. */
 export interface Latch {
@@ -20,11 +20,11 @@ export interface Latch {
 }
 
 /** Returns the remaining count. Only counts down if an attempt ID is given. */
-export function latch(context: CommandContext, name: string, request: LatchAsk): number {
-  const existing = findLatch(context, name, request.count);
+export function runLatchCommand(context: CommandContext, name: string, request: LatchAsk): number {
+  const existingLatch = findLatch(context, name, request.count);
   return request.attempt === ""
-    ? readLatch(context, existing, request)
-    : countDown(context, name, existing ?? newLatch(request), request);
+    ? readLatch(context, existingLatch, request)
+    : countDown(context, name, existingLatch ?? newLatch(request), request);
 }
 
 function readLatch(context: CommandContext, latch: Latch | undefined, { count, keepMs }: LatchAsk): number {
@@ -46,9 +46,9 @@ function countDown(
     extendExpiry(context, latch, keepMs);
     namesTable(context).set(name, latch);
   }
-  const remaining = latch.counted.get(attempt) ?? 0;
-  if (remaining === 0) publish(context, latchChannel(name), "ask");
-  return remaining;
+  const remainingCount = latch.counted.get(attempt) ?? 0;
+  if (remainingCount === 0) publish(context, latchChannel(name), "ask");
+  return remainingCount;
 }
 
 function extendExpiry({ now }: CommandContext, latch: Latch, keepMs: number): void {
@@ -58,10 +58,10 @@ function extendExpiry({ now }: CommandContext, latch: Latch, keepMs: number): vo
 
 /** @throws HoldfastError `kind-mismatch` if the name belongs to a lock, or a latch with a different count. */
 function findLatch(context: CommandContext, name: string, count: number): Latch | undefined {
-  const existing = namesTable(context).get(name);
-  if (!existing || existing.kind === "unused") return undefined;
-  if (existing.kind !== "latch" || existing.capacity !== count) throw kindMismatch(name, existing);
-  return existing as Latch;
+  const nameRecord = namesTable(context).get(name);
+  if (!nameRecord || nameRecord.kind === "unused") return undefined;
+  if (nameRecord.kind !== "latch" || nameRecord.capacity !== count) throw kindMismatchError(name, nameRecord);
+  return nameRecord as Latch;
 }
 
 function newLatch({ count }: LatchAsk): Latch {

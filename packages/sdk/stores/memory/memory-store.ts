@@ -4,9 +4,9 @@ import type { StoreWithClock } from "../../core/store/shared-clock.ts";
 import type { Store } from "../../core/store/store.ts";
 import { checkKnown } from "../../core/validate.ts";
 import { createCommandStore } from "./client/command-store.ts";
-import { execute } from "./commands.ts";
+import { executeCommand } from "./commands.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";
-import { createStoreTimeSource, createTestClock, watchLeaseEnds } from "./time.ts";
+import { createFakeTimerAwareClock, createStoreTimeSource, watchLeaseEnds } from "./time.ts";
 
 /** Options for `memoryStore`. */
 export interface MemoryStoreOptions {
@@ -33,13 +33,13 @@ export interface MemoryStoreOptions {
 export function memoryStore(options: MemoryStoreOptions = {}): Store {
   const { clock } = checkKnown(options, ["clock"], "memoryStore option");
   const database = createDatabase();
-  if (clock === undefined) return createStoreWithTestClock(database);
+  if (clock === undefined) return createStoreWithSharedClock(database);
   checkClock(clock);
   return createStoreFromDatabase(database, () => Math.floor(clock.wall()));
 }
 
-function createStoreWithTestClock(database: MemoryDatabase): StoreWithClock {
-  const sharedClock = createTestClock();
+function createStoreWithSharedClock(database: MemoryDatabase): StoreWithClock {
+  const sharedClock = createFakeTimerAwareClock();
   const now = createStoreTimeSource(sharedClock, database);
   const store = createStoreFromDatabase(database, now);
   const afterCommand = watchLeaseEnds(sharedClock, database, now);
@@ -52,7 +52,7 @@ export function createStoreFromDatabase(database: MemoryDatabase, now: () => num
     ...createCommandStore("memoryStore()", async (call, { signal, onSend }) => {
       if (signal?.aborted) throw signal.reason;
       onSend?.();
-      const reply = await execute(database, now(), call);
+      const reply = await executeCommand(database, now(), call);
       // As on a real network, a call aborted before its response arrives may still have executed.
       if (signal?.aborted) throw signal.reason;
       return reply;

@@ -29,35 +29,37 @@ interface ClockReading {
  * The platform clock, except that `now()` also advances when a fake timer fires. While fake timers are installed, it
  * advances with `Date` too.
  */
-export function createTestClock(): Clock {
-  let latest = 0;
-  let aheadMs = 0;
+export function createFakeTimerAwareClock(): Clock {
+  let latestReading = 0;
+  let aheadOfPlatformMs = 0;
   /** The baseline for measuring elapsed time with `Date`. Each set of fake timers starts at its own date. */
-  let baseline: ClockReading | undefined;
+  let dateBaseline: ClockReading | undefined;
   const now = () => {
-    const dateNow =
-      hasFakeTimers() && baseline?.setTimeout === setTimeout ? baseline.at + Date.now() - baseline.date : 0;
+    const dateBasedNow =
+      hasFakeTimers() && dateBaseline?.setTimeout === setTimeout
+        ? dateBaseline.at + Date.now() - dateBaseline.date
+        : 0;
     const platformNow = systemClock.now();
-    latest = Math.max(latest, platformNow + aheadMs, dateNow);
+    latestReading = Math.max(latestReading, platformNow + aheadOfPlatformMs, dateBasedNow);
     // Remember how far ahead of the platform clock we are, so later readings continue from here. This also stops the
     // clock from moving backward when a fake `performance` starts at 0.
-    aheadMs = latest - platformNow;
-    if (hasFakeTimers() && baseline?.setTimeout !== setTimeout)
-      baseline = { setTimeout, at: latest, date: Date.now() };
-    return latest;
+    aheadOfPlatformMs = latestReading - platformNow;
+    if (hasFakeTimers() && dateBaseline?.setTimeout !== setTimeout)
+      dateBaseline = { setTimeout, at: latestReading, date: Date.now() };
+    return latestReading;
   };
   return {
     ...systemClock,
     now,
     setTimeout(fn, ms) {
-      const start = { setTimeout, at: now(), date: Date.now() };
+      const timerStart = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
         // When a timer fires, its delay has elapsed even if no clock shows it.
-        if (start.at + ms - now() >= TIMER_TOLERANCE_MS) {
-          latest = start.at + ms;
-          // Measure `Date` from this timer's start, because the test may have set the date back since `baseline` was
+        if (timerStart.at + ms - now() >= TIMER_TOLERANCE_MS) {
+          latestReading = timerStart.at + ms;
+          // Measure `Date` from this timer's start, because the test may have set the date back since `dateBaseline` was
           // recorded.
-          baseline = start;
+          dateBaseline = timerStart;
         }
         fn();
       }, ms);
@@ -71,17 +73,20 @@ export function createTestClock(): Clock {
  * expire a lease that had no chance to renew.
  */
 export function createStoreTimeSource(clock: Clock, database: MemoryDatabase): () => number {
-  let start = { time: clock.wall(), at: instant(clock) };
+  let timeAnchor = { time: clock.wall(), at: instant(clock) };
   return () => {
-    const date = clock.wall();
-    const monotonicTime = Math.floor(start.time + elapsedMs(clock, start.at));
-    if (Math.abs(date - monotonicTime) <= DATE_RESOLUTION_MS) return date;
+    const wallTime = clock.wall();
+    const monotonicTime = Math.floor(timeAnchor.time + elapsedMs(clock, timeAnchor.at));
+    if (Math.abs(wallTime - monotonicTime) <= DATE_RESOLUTION_MS) return wallTime;
     const leaseEnds = listLeaseEnds(database, monotonicTime);
-    if (leaseEnds.some((end) => end > monotonicTime)) return monotonicTime;
+    if (leaseEnds.some((leaseEnd) => leaseEnd > monotonicTime)) return monotonicTime;
     // Follow the jump in `Date`. But if an expired lease is still stored, don't go backward, because that would revive
     // the lease.
-    start = { time: leaseEnds.length > 0 ? Math.max(date, monotonicTime) : date, at: instant(clock) };
-    return start.time;
+    timeAnchor = {
+      time: leaseEnds.length > 0 ? Math.max(wallTime, monotonicTime) : wallTime,
+      at: instant(clock),
+    };
+    return timeAnchor.time;
   };
 }
 
@@ -97,13 +102,17 @@ const WATCH_INTERVAL_MS = 1000;
  */
 export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
   let latestTimer: unknown;
-  return function watch() {
+  return function scheduleLeaseTimer() {
     if (!hasFakeTimers() || Date !== PlatformDate) return;
-    const time = now();
-    if (!listLeaseEnds(database, time).some((end) => end > time)) return;
+    const storeTime = now();
+    if (!listLeaseEnds(database, storeTime).some((leaseEnd) => leaseEnd > storeTime)) return;
     // Ignore earlier timers instead of clearing them. If a timer was created before `node:test` reset its fake timers,
     // clearing it removes the wrong timer.
-    const timer = backgroundTimer(clock, () => timer === latestTimer && watch(), WATCH_INTERVAL_MS);
+    const timer = backgroundTimer(
+      clock,
+      () => timer === latestTimer && scheduleLeaseTimer(),
+      WATCH_INTERVAL_MS,
+    );
     latestTimer = timer;
   };
 }

@@ -1,5 +1,5 @@
 import type { AcquireMode } from "../../core/commands/lease-commands.ts";
-import type { AcquireReplyWithWork, ReleaseReplyWithWork } from "../../core/commands/piggyback.ts";
+import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../core/commands/piggyback.ts";
 import type { Claim } from "../../core/commands/target.ts";
 import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/value-commands.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
@@ -18,7 +18,7 @@ export function acquireAndRead(
   request: LockRequest,
   mode: AcquireMode,
   maxWaiters: number,
-): AcquireReplyWithWork<ValueRead | undefined> {
+): PiggybackAcquireReply<ValueRead | undefined> {
   const lock = acquire(context, request, mode, maxWaiters);
   return {
     lock,
@@ -31,7 +31,7 @@ export interface WriterLease extends Claim {
   readonly fence: number;
 }
 
-interface Receipt {
+interface WriteReceipt {
   readonly status: WriteStatus;
   readonly keptUntil: number;
 }
@@ -48,21 +48,21 @@ export function writeAndRelease(
   key: string,
   write: ValueWrite,
   lease: WriterLease,
-): ReleaseReplyWithWork<WriteStatus> {
-  const receipts: Table<Receipt> = openTable(context, "receipts");
-  const id = JSON.stringify([lease.name, lease.attempt]);
+): PiggybackReleaseReply<WriteStatus> {
+  const receipts: Table<WriteReceipt> = openTable(context, "receipts");
+  const receiptKey = JSON.stringify([lease.name, lease.attempt]);
   const lock = findLock(context, lease.name);
   const holder = lock && findOwnLease(lock, lease);
-  if (!receipts.get(id) && holder?.fence === lease.fence && holder.expiresAt > context.now) {
-    const isUnchanged = (valuesTable(context).get(key)?.text ?? null) === write.read.value;
-    if (isUnchanged) applyWrite(context, key, write);
-    receipts.set(id, {
-      status: isUnchanged ? "written" : "conflict",
+  if (!receipts.get(receiptKey) && holder?.fence === lease.fence && holder.expiresAt > context.now) {
+    const isValueUnchanged = (valuesTable(context).get(key)?.text ?? null) === write.read.value;
+    if (isValueUnchanged) applyWrite(context, key, write);
+    receipts.set(receiptKey, {
+      status: isValueUnchanged ? "written" : "conflict",
       keptUntil: holder.expiresAt + RECEIPT_RETENTION_MS,
     });
   }
   release(context, lease.name, lease);
-  const status = receipts.get(id)?.status ?? "lost";
+  const status = receipts.get(receiptKey)?.status ?? "lost";
   return { wasHeld: status !== "lost", work: status };
 }
 

@@ -13,7 +13,7 @@ export interface Endpoint {
 }
 
 /** Returns the status behind the server's message in a client error, if it's a temporary failure (429 or 5xx). */
-export type FindStatus = (line: string, signal: AbortSignal) => Promise<number | undefined>;
+export type FindStatus = (errorMessage: string, signal: AbortSignal) => Promise<number | undefined>;
 
 /**
  * Recovers the HTTP status that `@upstash/redis` omits from its errors. Each proxy words its errors differently, so
@@ -23,18 +23,18 @@ export type FindStatus = (line: string, signal: AbortSignal) => Promise<number |
 export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   // Not a promise, because a Worker's requests can't await each other's I/O.
-  let last: { readonly line: string; readonly status: number; seenAt: number } | undefined;
-  return async (line, signal) => {
-    if (last && systemClock.now() - last.seenAt > STATUS_CACHE_MS) last = undefined;
-    if (line !== last?.line && isProxyError(line)) {
+  let cachedStatus: { readonly line: string; readonly status: number; seenAt: number } | undefined;
+  return async (errorMessage, signal) => {
+    if (cachedStatus && systemClock.now() - cachedStatus.seenAt > STATUS_CACHE_MS) cachedStatus = undefined;
+    if (errorMessage !== cachedStatus?.line && isProxyError(errorMessage)) {
       const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
       // The PING bypasses the client's middleware, so a different message may have a different cause.
-      if (response && "status" in response && parseErrorMessage(response.text) === line)
-        last = { line, status: response.status, seenAt: 0 };
+      if (response && "status" in response && parseErrorMessage(response.text) === errorMessage)
+        cachedStatus = { line: errorMessage, status: response.status, seenAt: 0 };
     }
-    if (line !== last?.line) return undefined;
-    last.seenAt = systemClock.now();
-    return last.status === 429 || last.status >= 500 ? last.status : undefined;
+    if (errorMessage !== cachedStatus?.line) return undefined;
+    cachedStatus.seenAt = systemClock.now();
+    return cachedStatus.status === 429 || cachedStatus.status >= 500 ? cachedStatus.status : undefined;
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Redis } from "@upstash/redis";
 import { parseUrl } from "../../core/parse-url.ts";
-import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
+import { describeCloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import {
   checkEncrypted,
   createStore,
@@ -17,7 +17,7 @@ import {
   wrongClient,
 } from "../../core/store/index.ts";
 import { notConfiguredError } from "../../core/store/not-configured.ts";
-import { withExplanation, withoutToken } from "../../core/store/redact.ts";
+import { redactToken, withExplanation } from "../../core/store/redact.ts";
 import { createStatusFinder, type Endpoint, type FindStatus } from "./hidden-status.ts";
 import { applySyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
@@ -116,18 +116,19 @@ function findToken(requester: Requester): string {
 /** `fetch` errors other than network failures are rethrown. */
 function createTransportSend(requester: Requester, findStatus: FindStatus | undefined): Transport["send"] {
   return async (commands, signal) => {
-    const [firstCommand = [], ...others] = commands;
-    const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: firstCommand };
+    const [firstCommand = [], ...otherCommands] = commands;
+    const request =
+      otherCommands.length > 0 ? { path: ["pipeline"], body: commands } : { body: firstCommand };
     const token = findToken(requester);
     try {
       const response = await requester.request({ ...request, signal: signal() });
       applySyncToken(requester);
-      return withoutToken(restReplies(response, commands.length) ?? [INVALID_RESPONSE], token);
+      return redactToken(restReplies(response, commands.length) ?? [INVALID_RESPONSE], token);
     } catch (error) {
       const outcome = decodeError(error, { token, body: JSON.stringify(commands) });
       const status = "error" in outcome && (await findStatus?.(outcome.error, signal()));
       if (status) return [{ retry: "status", text: `HTTP ${status}`, isOutage: isOutageStatus(status) }];
-      return withoutToken([outcome], token);
+      return redactToken([outcome], token);
     }
   };
 }
@@ -146,7 +147,10 @@ function decodeError(error: unknown, request: Sent): SendOutcome {
   const { name = "", message = "" } = (error ?? {}) as Partial<Error>;
   if (name === "UpstashError") return { error: message.split(", command was: ", 1)[0] ?? "" };
   if (name === "UpstashJSONParseError" || name === "SyntaxError")
-    return { ...INVALID_RESPONSE, text: withExplanation(INVALID_RESPONSE.text, cloudflareError(message)) };
+    return {
+      ...INVALID_RESPONSE,
+      text: withExplanation(INVALID_RESPONSE.text, describeCloudflareError(message)),
+    };
   return fetchFailure(error, request);
 }
 

@@ -20,7 +20,7 @@ import { type Color, StatusIcon } from "./components/status-icons.tsx";
 import { SafeText } from "./components/text.tsx";
 import icon from "./icon.svg";
 import { isIdle } from "./state/idle.ts";
-import { type LiveState, liveState } from "./state/live.ts";
+import { type EventStreamState, eventStreamState } from "./state/live.ts";
 import { type Route, route, setViewParams, viewParams } from "./state/route.ts";
 import {
   outageError,
@@ -34,7 +34,7 @@ import {
 import { AuditView } from "./views/audit.tsx";
 import { JobView } from "./views/job.tsx";
 import { JobsView } from "./views/jobs.tsx";
-import { KeysView } from "./views/keys.tsx";
+import { ApiKeysView } from "./views/keys.tsx";
 import { LockView } from "./views/lock.tsx";
 import { LocksView } from "./views/locks.tsx";
 import { OnceView } from "./views/once.tsx";
@@ -46,7 +46,7 @@ const NAV_VIEWS = {
   once: ["Once", OnceView, "#/once"],
   jobs: ["Jobs", JobsView, "#/jobs"],
   overview: ["Overview", OverviewView, "#/overview"],
-  keys: ["Keys", KeysView, "#/keys"],
+  keys: ["Keys", ApiKeysView, "#/keys"],
   audit: ["Audit", AuditView, "#/audit"],
 } as const;
 
@@ -78,7 +78,7 @@ function App() {
       </button>
       <Header session={currentSession} route={currentRoute} />
       <main id="main" tabIndex={-1}>
-        <View session={currentSession} at={currentRoute} />
+        <CurrentView session={currentSession} at={currentRoute} />
       </main>
       {isIdle.value && (
         <p class="notice unused" data-tone="warn" role="status">
@@ -92,16 +92,22 @@ function App() {
   );
 }
 
-function View({ session: currentSession, at }: { session: Session; at: Route }) {
-  if (isAdminView(at.view) && !currentSession.canAdminister)
-    return <MissingScope scope="locks:admin" what="manage keys or read the audit log" />;
-  if (!isAdminView(at.view) && !currentSession.canRead)
-    return <MissingScope scope="locks:read" what="read locks" />;
-  if ("name" in at) {
-    const DetailView = at.view === "lock" ? LockView : JobView;
-    return <DetailView session={currentSession} name={at.name} key={`${currentSession.tenant} ${at.name}`} />;
+function CurrentView({ session: currentSession, at: currentRoute }: { session: Session; at: Route }) {
+  if (isAdminView(currentRoute.view) && !currentSession.canAdminister)
+    return <MissingScopeNotice scope="locks:admin" what="manage keys or read the audit log" />;
+  if (!isAdminView(currentRoute.view) && !currentSession.canRead)
+    return <MissingScopeNotice scope="locks:read" what="read locks" />;
+  if ("name" in currentRoute) {
+    const DetailView = currentRoute.view === "lock" ? LockView : JobView;
+    return (
+      <DetailView
+        session={currentSession}
+        name={currentRoute.name}
+        key={`${currentSession.tenant} ${currentRoute.name}`}
+      />
+    );
   }
-  const [, ListView] = NAV_VIEWS[at.view];
+  const [, ListView] = NAV_VIEWS[currentRoute.view];
   return <ListView session={currentSession} key={currentSession.tenant} />;
 }
 
@@ -127,10 +133,10 @@ function OutageScreen({ error }: { error: ApiError }) {
   );
 }
 
-function MissingScope({ scope, what }: { scope: string; what: string }) {
+function MissingScopeNotice({ scope, what: action }: { scope: string; what: string }) {
   return (
     <div class="empty">
-      <h1 class="empty-title">Your key doesn't have permission to {what}.</h1>
+      <h1 class="empty-title">Your key doesn't have permission to {action}.</h1>
       <p class="muted">
         The key is missing the <code>{scope}</code> scope. Sign out and use a key with that scope, or contact
         the person who created your key.
@@ -144,7 +150,7 @@ function formatTitle(currentRoute: Route): string {
 }
 
 const LIVE_STATE_LABELS: Readonly<
-  Record<LiveState, readonly [statusText: string, description: string, tone: Color]>
+  Record<EventStreamState, readonly [statusText: string, description: string, tone: Color]>
 > = {
   connecting: ["Connecting", "Connecting to the event stream.", "muted"],
   live: ["Live", "Changes appear in real time.", "good"],
@@ -176,7 +182,7 @@ function Header({ session, route }: { session: Session; route: Route }) {
       </nav>
       <div class="top-end">
         <span role="status" class="live-place">
-          {showLiveStatus && <LiveIndicator state={liveState.value} />}
+          {showLiveStatus && <LiveIndicator state={eventStreamState.value} />}
         </span>
         {session.me.via === "operator" ? (
           <TenantSwitcher tenant={session.tenant} />
@@ -193,7 +199,7 @@ function Header({ session, route }: { session: Session; route: Route }) {
   );
 }
 
-function LiveIndicator({ state }: { state: LiveState }) {
+function LiveIndicator({ state }: { state: EventStreamState }) {
   const [statusText, description, tone] = LIVE_STATE_LABELS[state];
   return (
     <span class="live" data-tone={tone} title={description}>
@@ -204,21 +210,21 @@ function LiveIndicator({ state }: { state: LiveState }) {
 }
 
 function TenantSwitcher({ tenant }: { tenant: string }) {
-  const isOpen = useSignal(false);
+  const isDialogOpen = useSignal(false);
   return (
     <>
-      <button type="button" class="quiet" onClick={() => (isOpen.value = true)}>
+      <button type="button" class="quiet" onClick={() => (isDialogOpen.value = true)}>
         {tenant === "" ? "Operator" : `Tenant ${tenant}`}
       </button>
-      {isOpen.value && (
+      {isDialogOpen.value && (
         <FormDialog
           title="Switch tenant"
           submitLabel="Switch"
           send={async (form) => {
             await switchTenant(String(form.get("tenant")).trim());
-            isOpen.value = false;
+            isDialogOpen.value = false;
           }}
-          onClose={() => (isOpen.value = false)}
+          onClose={() => (isDialogOpen.value = false)}
         >
           <label>
             <span>

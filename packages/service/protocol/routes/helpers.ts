@@ -6,25 +6,25 @@ import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS }
 /**
  * Defines a route, deriving error responses from its security requirements and inputs.
  *
- * @param rest - `problems` lists any additional error codes.
+ * @param config - `problems` lists any additional error codes.
  */
 export function route<
   const Method extends RouteConfig["method"],
   const Path extends string,
-  Rest extends Partial<RouteConfig> &
+  Config extends Partial<RouteConfig> &
     Pick<RouteConfig, "responses"> & { readonly problems?: readonly ProblemCode[] },
->(method: Method, path: Path, operationId: string, summary: string, rest: Rest) {
-  const { problems = [], ...others } = rest;
-  const { body, params, query } = rest.request ?? {};
-  const codes: ProblemCode[] = [
-    ...(rest.security?.length ? [...AUTH_PROBLEMS, ...SERVER_PROBLEMS] : []),
+>(method: Method, path: Path, operationId: string, summary: string, config: Config) {
+  const { problems = [], ...routeFields } = config;
+  const { body, params, query } = config.request ?? {};
+  const problemCodes: ProblemCode[] = [
+    ...(config.security?.length ? [...AUTH_PROBLEMS, ...SERVER_PROBLEMS] : []),
     ...(body ? BODY_PROBLEMS : params || query ? (["invalid-argument"] as const) : []),
     ...problems,
     ...(LOCK_PATH_PATTERN.test(path) ? (["kind-mismatch"] as const) : []),
   ];
-  const responses: Rest["responses"] = { ...rest.responses, ...errorResponses(codes) };
+  const responses: Config["responses"] = { ...config.responses, ...errorResponses(problemCodes) };
   return createRoute({
-    ...(others as unknown as Rest),
+    ...(routeFields as unknown as Config),
     responses,
     method,
     path,
@@ -72,25 +72,27 @@ const HEADERS_BY_STATUS: Record<number, Record<string, { description: string; sc
       schema: { type: "string" },
     },
   },
-  409: retryAfter("Seconds until the current lease expires. Only set for `held` and `queue-full`."),
-  429: retryAfter("Seconds until requests are allowed again."),
-  503: retryAfter("Seconds to wait before retrying. Only set for `unavailable`."),
+  409: retryAfterHeader("Seconds until the current lease expires. Only set for `held` and `queue-full`."),
+  429: retryAfterHeader("Seconds until requests are allowed again."),
+  503: retryAfterHeader("Seconds to wait before retrying. Only set for `unavailable`."),
 };
 
-function retryAfter(description: string) {
+function retryAfterHeader(description: string) {
   return { "Retry-After": { description, schema: { type: "integer", minimum: 1 } } };
 }
 
-function errorResponses(codes: readonly ProblemCode[]) {
+function errorResponses(problemCodes: readonly ProblemCode[]) {
   const responses: Record<number, { description: string; content: object; headers?: object }> = {};
   const examples: Record<number, Record<string, object>> = {};
-  for (const code of codes) {
+  for (const code of problemCodes) {
     const { status, title } = PROBLEMS[code];
-    const existing = responses[status];
+    const existingResponse = responses[status];
     const statusExamples = { ...examples[status], [code]: { $ref: `#/components/examples/${code}` } };
     examples[status] = statusExamples;
     responses[status] = {
-      description: existing ? `${existing.description}. ${title} (${code})` : `${title} (${code})`,
+      description: existingResponse
+        ? `${existingResponse.description}. ${title} (${code})`
+        : `${title} (${code})`,
       content: { "application/problem+json": { schema: problem, examples: statusExamples } },
       ...(HEADERS_BY_STATUS[status] && { headers: HEADERS_BY_STATUS[status] }),
     };

@@ -12,7 +12,7 @@ export const operationRoutes = {
       "For load balancers and monitors. Checks that the database is responding and the service isn't shutting down.",
     tags: ["Operations"],
     security: [],
-    responses: { 200: jsonResponse(accounts.health, "The service and database are healthy.") },
+    responses: { 200: jsonResponse(accounts.healthResponse, "The service and database are healthy.") },
     problems: SERVER_PROBLEMS,
   }),
   alive: route("get", "/livez", "getLiveness", "Check whether the service is running", {
@@ -23,7 +23,7 @@ export const operationRoutes = {
   }),
   nodes: route("get", "/v1/nodes", "listNodes", "Show the state of the quorum's nodes", {
     ...requiresScope("locks:read", "Operations"),
-    responses: { 200: jsonResponse(inspectSchemas.nodes, "The current state of each node.") },
+    responses: { 200: jsonResponse(inspectSchemas.nodesResponse, "The current state of each node.") },
   }),
   metrics: route("get", "/metrics", "getMetrics", "Read metrics for Prometheus", {
     ...requiresScope("locks:admin", "Operations"),
@@ -100,7 +100,7 @@ export const operationRoutes = {
     {
       ...requiresScope("locks:read", "Locks"),
       request: { query: history.overviewQuery },
-      responses: { 200: jsonResponse(history.overview, "One entry per minute, oldest first.") },
+      responses: { 200: jsonResponse(history.overviewResponse, "One entry per minute, oldest first.") },
     },
   ),
 
@@ -136,6 +136,6 @@ export const operationRoutes = {
   audit: route("get", "/v1/audit", "listAudit", "Read the audit log", {
     ...requiresScope("locks:admin", "Accounts"),
     request: { query: accounts.auditQuery },
-    responses: { 200: jsonResponse(accounts.audit, "The latest entries, oldest first.") },
+    responses: { 200: jsonResponse(accounts.auditResponse, "The latest entries, oldest first.") },
   }),
 } as const;

@@ -1,7 +1,7 @@
 import type { AuditEntry } from "../../protocol/index.ts";
 import { inBackground } from "../background.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
-import { awaitReply, findField, readStored } from "../instance/database.ts";
+import { awaitReply, findField, readStoredObject } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
@@ -13,66 +13,70 @@ import { canAccessName } from "./permissions.ts";
 
 const MAX_ENTRIES = 10_000;
 const RETENTION_SECONDS = 90 * 86_400;
-const MAX_LENGTH = 512;
+const MAX_STRING_LENGTH = 512;
 /**
  * Each entry is one JSON field. With a field per value, the Redis client would parse a string like `42` as a number.
  */
-const FIELD = "entry";
+const ENTRY_FIELD = "entry";
 
 type AuditInput = Omit<AuditEntry, "id" | "at" | "actor" | "actorLabel">;
 
 /** Never delays the response or throws, because the action has already happened. */
-export function audit(c: ServiceContext, entry: AuditInput, tenant?: string): void {
+export function recordAuditEntry(c: ServiceContext, entry: AuditInput, tenant?: string): void {
   const { service, principal } = c.var;
   const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
-  write(c, namespace, { ...toActor(principal), ...entry });
+  writeAuditEntry(c, namespace, { ...toActor(principal), ...entry });
 }
 
 export function toActor({ id, label }: Principal): Pick<AuditEntry, "actor" | "actorLabel"> {
   return { actor: id, actorLabel: label };
 }
 
-function write(c: ServiceContext, namespace: string, entry: Omit<AuditEntry, "id" | "at">): void {
-  const text = JSON.stringify(entry, (_, value) => (typeof value === "string" ? truncate(value) : value));
-  const key = toKey(namespace);
-  const trim = { type: "MAXLEN", comparison: "~", threshold: MAX_ENTRIES } as const;
+function writeAuditEntry(c: ServiceContext, namespace: string, entry: Omit<AuditEntry, "id" | "at">): void {
+  const entryJson = JSON.stringify(entry, (_, value) =>
+    typeof value === "string" ? truncate(value) : value,
+  );
+  const key = auditLogKey(namespace);
+  const trimOptions = { type: "MAXLEN", comparison: "~", threshold: MAX_ENTRIES } as const;
   const { redis } = tenantContext(c).db;
-  const pipeline = redis.pipeline().xadd(key, "*", { [FIELD]: text }, { trim });
+  const pipeline = redis.pipeline().xadd(key, "*", { [ENTRY_FIELD]: entryJson }, { trim: trimOptions });
   inBackground(c)(awaitReply(pipeline.expire(key, RETENTION_SECONDS).exec()));
 }
 
 /** `GET /v1/audit`: the latest entries from `since` onward that the principal can read, oldest first. */
 export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit } }) => {
   const { service, principal } = c.var;
-  const key = toKey(service.namespaceOf(principal));
+  const key = auditLogKey(service.namespaceOf(principal));
   // Read more than `limit`, since the principal may not see all of them.
-  const rows: unknown = await awaitReply(service.redis.xrevrange(key, "+", String(since), MAX_ENTRIES / 10));
-  const entries = Array.isArray(rows) ? rows.flatMap(toEntry) : [];
-  const visible = entries.filter((entry) => canRead(principal, entry));
-  return c.json({ entries: visible.slice(0, limit).reverse() });
+  const streamEntries: unknown = await awaitReply(
+    service.redis.xrevrange(key, "+", String(since), MAX_ENTRIES / 10),
+  );
+  const entries = Array.isArray(streamEntries) ? streamEntries.flatMap(toEntry) : [];
+  const visibleEntries = entries.filter((entry) => canReadEntry(principal, entry));
+  return c.json({ entries: visibleEntries.slice(0, limit).reverse() });
 };
 
 /** A prefix-restricted principal can only read its own entries and those about names it can access. */
-function canRead(principal: Principal, { actor, action, target }: AuditEntry): boolean {
+function canReadEntry(principal: Principal, { actor, action, target }: AuditEntry): boolean {
   if (actor === principal.id || principal.prefixes.includes("")) return true;
   const targetsName = /^(lock|semaphore|job|once)-/.test(action);
   return targetsName && target !== undefined && canAccessName(principal, target);
 }
 
 /** Skips entries that only a newer version can read. */
-function toEntry(row: unknown): AuditEntry[] {
-  const [id, fields] = row as [string, string[]];
-  const entry = readStored<AuditEntry>(findField(fields, FIELD));
+function toEntry(streamEntry: unknown): AuditEntry[] {
+  const [id, fields] = streamEntry as [string, string[]];
+  const entry = readStoredObject<AuditEntry>(findField(fields, ENTRY_FIELD));
   if (typeof entry?.actor !== "string" || typeof entry.action !== "string") return [];
   return [{ ...(entry as AuditEntry), id, at: Number.parseInt(id, 10) }];
 }
 
-function toKey(namespace: string): string {
+function auditLogKey(namespace: string): string {
   return `${namespace}:svc:audit`;
 }
 
 function truncate(text: string): string {
-  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
+  return text.length > MAX_STRING_LENGTH ? `${text.slice(0, MAX_STRING_LENGTH - 1)}…` : text;
 }
 
 /**
@@ -99,7 +103,7 @@ export function auditRejection(c: ServiceContext): void {
   throttles.set(key, { nextLogAt: now + REJECTION_LOG_INTERVAL_MS, omittedCount: 0 });
   const omittedText = omittedCount > 0 ? ` (${omittedCount} earlier refusals were not recorded)` : "";
   const actor = principal?.id ?? keyId ?? "unknown";
-  write(c, namespace, { action: "refused", actor, target, reason: error.message + omittedText });
+  writeAuditEntry(c, namespace, { action: "refused", actor, target, reason: error.message + omittedText });
 }
 
 function decodePath(path: string): string {

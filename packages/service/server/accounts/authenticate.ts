@@ -14,7 +14,7 @@ import { TENANT_HEADER, withTenant } from "./permissions.ts";
 /** No API key is this long, and HTTP servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;
 
-const OPERATOR: Principal = {
+const OPERATOR_PRINCIPAL: Principal = {
   id: "operator",
   via: "operator",
   scopes: ["locks:acquire", "locks:read", "locks:admin"],
@@ -22,21 +22,21 @@ const OPERATOR: Principal = {
 };
 
 /** Caches digests of the operator key and valid tokens. Most requests reuse one, and hashing is the slowest step. */
-const digests = /* @__PURE__ */ mapPerService<string>(1000);
+const getDigestCache = /* @__PURE__ */ mapPerService<string>(1000);
 
 /** @throws Problem `unauthorized` if the token is invalid; `unavailable` or similar if it can't be verified now. */
 async function authenticate(service: Service, token: string): Promise<Principal> {
   if (token.length > MAX_TOKEN_LENGTH) throw invalidToken("The token is too long.");
   const { operatorKey = "" } = service.options;
-  const cache = digests(service);
-  const operatorDigest = cache.get(operatorKey) ?? (await sha256(operatorKey));
-  cache.set(operatorKey, operatorDigest);
-  const digest = cache.get(token) ?? (await sha256(token));
-  if (operatorKey !== "" && sameDigest(digest, operatorDigest)) return OPERATOR;
-  const id = parseKeyId(token);
-  if (id !== undefined) {
-    const principal = principalFromKey(await lookUpKey(service, id), digest);
-    cache.set(token, digest);
+  const digestCache = getDigestCache(service);
+  const operatorDigest = digestCache.get(operatorKey) ?? (await sha256(operatorKey));
+  digestCache.set(operatorKey, operatorDigest);
+  const digest = digestCache.get(token) ?? (await sha256(token));
+  if (operatorKey !== "" && sameDigest(digest, operatorDigest)) return OPERATOR_PRINCIPAL;
+  const keyId = parseKeyId(token);
+  if (keyId !== undefined) {
+    const principal = principalFromKey(await lookUpKey(service, keyId), digest);
+    digestCache.set(token, digest);
     return principal;
   }
   if (looksLikeJwt(token)) return verifyJwt(service, token);
@@ -66,16 +66,18 @@ export const requireAuth: MiddlewareHandler<ServiceEnv> = async (c, next) => {
 };
 
 /** Requests are allowed if the rate limiter takes longer than this. */
-const TIMEOUT_MS = 1000;
+const RATE_LIMIT_TIMEOUT_MS = 1000;
 /**
  * How long a rate-limit rejection is cached. It's short because a sliding window frees capacity continuously, so the
  * caller may soon be under the limit again.
  */
 const REJECTION_CACHE_MS = 1000;
 
-const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
+const getLimiterCache = /* @__PURE__ */ mapPerService<Ratelimit>(500);
 /** When each caller was last rejected and when its window resets, in ms since the epoch. */
-const rejections = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
+const getRejectionCache = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(
+  1000,
+);
 
 /**
  * Enforces the caller's rate limit. If the rate limiter's database doesn't respond, the request is allowed, because
@@ -88,7 +90,7 @@ async function enforceRateLimit(c: ServiceContext): Promise<Record<string, strin
   const { service, principal } = c.var;
   const { rateLimit, id } = principal;
   if (rateLimit === undefined) return {};
-  const result = await checkRate(service, service.namespaceOf(principal), id, rateLimit);
+  const result = await checkRateLimit(service, service.namespaceOf(principal), id, rateLimit);
   if (result === undefined) return {};
 
   const resetSeconds = Math.max(1, Math.ceil((result.reset - Date.now()) / 1000));
@@ -110,34 +112,39 @@ async function enforceRateLimit(c: ServiceContext): Promise<Record<string, strin
 type RateLimitConfig = NonNullable<Principal["rateLimit"]>;
 
 /** Returns `undefined` if the database didn't respond. */
-async function checkRate(service: Service, namespace: string, id: string, rate: RateLimitConfig) {
-  const blocked = rejections(service);
-  const callerKey = `${namespace} ${id}`;
-  const lastRejection = blocked.get(callerKey);
+async function checkRateLimit(
+  service: Service,
+  namespace: string,
+  callerId: string,
+  rateLimit: RateLimitConfig,
+) {
+  const rejectionByCaller = getRejectionCache(service);
+  const callerKey = `${namespace} ${callerId}`;
+  const lastRejection = rejectionByCaller.get(callerKey);
   if (lastRejection && Date.now() < Math.min(lastRejection.since + REJECTION_CACHE_MS, lastRejection.reset))
     return { success: false, remaining: 0, reset: lastRejection.reset };
-  const limiter = limiterFor(service, namespace, rate);
-  const result = await limiter.limit(id).catch(() => undefined);
+  const limiter = limiterFor(service, namespace, rateLimit);
+  const result = await limiter.limit(callerId).catch(() => undefined);
   if (result === undefined || result.reason === "timeout") return undefined;
-  if (!result.success) blocked.set(callerKey, { since: Date.now(), reset: result.reset });
+  if (!result.success) rejectionByCaller.set(callerKey, { since: Date.now(), reset: result.reset });
   return result;
 }
 
 /** The limiter's keys expire two windows and a second after the last request. */
 function limiterFor(service: Service, namespace: string, { requests, windowMs }: RateLimitConfig): Ratelimit {
-  const cache = limiters(service);
+  const limiterCache = getLimiterCache(service);
   const key = `${namespace} ${requests} ${windowMs}`;
   const limiter =
-    cache.get(key) ??
+    limiterCache.get(key) ??
     new Ratelimit({
       redis: service.redis,
       limiter: Ratelimit.slidingWindow(requests, `${windowMs} ms`),
       prefix: `${namespace}:svc:rate`,
-      timeout: TIMEOUT_MS,
+      timeout: RATE_LIMIT_TIMEOUT_MS,
       ephemeralCache: false,
       analytics: false,
       enableTelemetry: false,
     });
-  cache.set(key, limiter);
+  limiterCache.set(key, limiter);
   return limiter;
 }

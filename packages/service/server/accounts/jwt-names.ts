@@ -29,17 +29,20 @@ export function readAllowedNames(
   };
 }
 
-function readPrefixes(claimed: unknown, issuerPrefixes: readonly string[] | undefined): readonly string[] {
-  const list = Array.isArray(claimed) ? claimed : [];
+function readPrefixes(
+  claimedPrefixes: unknown,
+  issuerPrefixes: readonly string[] | undefined,
+): readonly string[] {
+  const prefixList = Array.isArray(claimedPrefixes) ? claimedPrefixes : [];
   if (
-    list.length === 0 ||
-    list.length > MAX_PREFIXES ||
-    !list.every((item) => prefix.safeParse(item).success)
+    prefixList.length === 0 ||
+    prefixList.length > MAX_PREFIXES ||
+    !prefixList.every((item) => prefix.safeParse(item).success)
   )
     throw new Problem("forbidden", "The token's holdfast_prefixes claim must be a list of 1 to 20 prefixes.");
-  if (issuerPrefixes === undefined || claimed === issuerPrefixes) return list;
+  if (issuerPrefixes === undefined || claimedPrefixes === issuerPrefixes) return prefixList;
   const effectivePrefixes = new Set(
-    list.flatMap((claimedPrefix) =>
+    prefixList.flatMap((claimedPrefix) =>
       issuerPrefixes.flatMap((issuerPrefix) => intersectPrefixes(claimedPrefix, issuerPrefix)),
     ),
   );
@@ -52,14 +55,14 @@ function readPrefixes(claimed: unknown, issuerPrefixes: readonly string[] | unde
 }
 
 /** The list can be empty, such as for a user with no documents yet. */
-function readNames(claimed: unknown, issuerPrefixes: readonly string[] = [""]): readonly string[] {
+function readNames(claimedNames: unknown, issuerPrefixes: readonly string[] = [""]): readonly string[] {
   const isName = (item: unknown) => lockName.safeParse(item).success;
-  if (!Array.isArray(claimed) || claimed.length > MAX_NAMES || !claimed.every(isName))
+  if (!Array.isArray(claimedNames) || claimedNames.length > MAX_NAMES || !claimedNames.every(isName))
     throw new Problem(
       "forbidden",
       `The token's holdfast_names claim must be a list of at most ${MAX_NAMES} lock names.`,
     );
-  return claimed.filter((name) => canAccessPrefix({ prefixes: issuerPrefixes }, name));
+  return claimedNames.filter((name) => canAccessPrefix({ prefixes: issuerPrefixes }, name));
 }
 
 /**

@@ -45,7 +45,7 @@ export async function verifyJwt(service: Service, token: string): Promise<Princi
 async function verifyPayload(
   token: string,
   issuer: CheckedIssuer,
-  keys: JWTVerifyGetKey,
+  keyLookup: JWTVerifyGetKey,
 ): Promise<JWTPayload> {
   const options: JWTVerifyOptions = {
     issuer: issuer.issuer,
@@ -55,7 +55,7 @@ async function verifyPayload(
     clockTolerance: issuer.clockToleranceS,
   };
   try {
-    return (await jwtVerify(token, keys, options)).payload;
+    return (await jwtVerify(token, keyLookup, options)).payload;
   } catch (error) {
     if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
     for await (const key of error) {
@@ -97,32 +97,32 @@ function toProblem(error: unknown): Problem {
   return invalidToken("The token is not valid.");
 }
 
-const BACKOFF_MS = 5000;
-const TIMEOUT_MS = 3000;
+const JWKS_BACKOFF_MS = 5000;
+const JWKS_TIMEOUT_MS = 3000;
 
 /** The issuer's keys couldn't be fetched, so the token may still be valid. The message gives the cause. */
 class KeysUnavailable extends Error {}
 
 function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
   if (secret !== undefined) {
-    const bytes = new TextEncoder().encode(secret);
-    return async () => bytes;
+    const secretBytes = new TextEncoder().encode(secret);
+    return async () => secretBytes;
   }
   if (jwks !== undefined) return createLocalJWKSet(jwks as unknown as JSONWebKeySet);
-  return remoteKeys(new URL(jwksUrl as string));
+  return createRemoteKeyLookup(new URL(jwksUrl as string));
 }
 
 /** Fetches keys on first use, after 10 minutes, and for an unknown `kid`, but at most once every 30 seconds. */
-function remoteKeys(url: URL): JWTVerifyGetKey {
-  const keys = createRemoteJWKSet(url, {
-    timeoutDuration: TIMEOUT_MS,
+function createRemoteKeyLookup(url: URL): JWTVerifyGetKey {
+  const remoteKeySet = createRemoteJWKSet(url, {
+    timeoutDuration: JWKS_TIMEOUT_MS,
     cooldownDuration: 30_000,
     cacheMaxAge: 600_000,
     [customFetch]: createFetchWithBackoff(),
   });
   return async (header, token) => {
     try {
-      return await keys(header, token);
+      return await remoteKeySet(header, token);
     } catch (error) {
       if (isTokenError(error) || error instanceof KeysUnavailable) throw error;
       const explanation = safeErrorMessage((error as Error).message, [url.href]);
@@ -137,21 +137,21 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
  */
 function createFetchWithBackoff(): (url: string, options: RequestInit) => Promise<Response> {
   let backoffUntil = 0;
-  let reason = "";
+  let failureReason = "";
   return async (url, options) => {
-    if (Date.now() < backoffUntil) throw new KeysUnavailable(reason);
+    if (Date.now() < backoffUntil) throw new KeysUnavailable(failureReason);
     try {
       const response = await fetch(url, options);
       if (response.status === 200) return response;
       // Start the backoff before reading the body, which can be slow.
-      backoffUntil = Date.now() + BACKOFF_MS;
-      reason = `HTTP ${response.status}`;
-      reason = await describeResponse(response);
+      backoffUntil = Date.now() + JWKS_BACKOFF_MS;
+      failureReason = `HTTP ${response.status}`;
+      failureReason = await describeResponse(response);
     } catch (error) {
-      backoffUntil = Date.now() + BACKOFF_MS;
-      reason = describeFetchError(error, url);
+      backoffUntil = Date.now() + JWKS_BACKOFF_MS;
+      failureReason = describeFetchError(error, url);
     }
-    throw new KeysUnavailable(reason);
+    throw new KeysUnavailable(failureReason);
   };
 }
 
@@ -194,7 +194,7 @@ function readSubject({ sub }: JWTPayload): string {
 function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefined {
   if (issuer.tenantClaim === undefined) return issuer.tenant;
   const claimedTenant = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
-  const tenant = issuer.tenants?.find((allowed) => allowed === claimedTenant);
+  const tenant = issuer.tenants?.find((allowedTenant) => allowedTenant === claimedTenant);
   if (tenant === undefined)
     throw new Problem("forbidden", "The token's tenant claim is missing or not allowed.");
   return tenant;
@@ -203,7 +203,7 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
 /** Reads the `scopes` array or space-separated `scope` string (RFC 8693 §4.2). Ignores other services' scopes. */
 function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
   const claimedScopes = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
-  const effectiveScopes = issuer.scopes.filter((allowed) => claimedScopes.includes(allowed));
+  const effectiveScopes = issuer.scopes.filter((allowedScope) => claimedScopes.includes(allowedScope));
   if (effectiveScopes.length === 0)
     throw new Problem(
       "forbidden",

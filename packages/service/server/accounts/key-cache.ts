@@ -9,14 +9,14 @@ import { findKey, type KeyRecord } from "./key-records.ts";
 const MAX_ENTRIES = 1000;
 /** Unknown IDs are only cached briefly, because the key may have just been created. */
 const MAX_MISS_TTL_MS = 5000;
-/** Each isolate allows `BURST` unknown-ID lookups, then one more every `REFILL_MS`. */
-const BURST = 50;
-const REFILL_MS = 100;
+/** Each isolate allows `MAX_LOOKUP_BURST` unknown-ID lookups, then one more every `LOOKUP_REFILL_MS`. */
+const MAX_LOOKUP_BURST = 50;
+const LOOKUP_REFILL_MS = 100;
 
 const getCache = /* @__PURE__ */ perService(() => ({
   known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_ENTRIES),
   missing: new BoundedMap<string, number>(MAX_ENTRIES),
-  /** When the leaky bucket will be empty. See `charge`. */
+  /** When the leaky bucket will be empty. See `chargeLookup`. */
   bucketEmptyAt: 0,
   /** Counts revocations in this isolate. If it changes during a lookup, the result may be stale and isn't cached. */
   revocationCount: 0,
@@ -31,19 +31,19 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   const { keyCacheMs } = service.options;
   const cache = getCache(service);
   const now = Date.now();
-  const cached = cache.known.get(id);
-  if (cached && now < cached.until) return cached.record;
+  const cacheEntry = cache.known.get(id);
+  if (cacheEntry && now < cacheEntry.until) return cacheEntry.record;
   if (now < (cache.missing.get(id) ?? 0)) return undefined;
 
-  const refund = cached ? () => {} : chargeLookup(cache, now);
+  const refundLookup = cacheEntry ? () => {} : chargeLookup(cache, now);
   const { revocationCount } = cache;
   const record = await findKey(service, id).catch((error) => {
     // The key exists, although this version can't read it, so don't count the lookup against the unknown-ID limit.
-    if (error instanceof Problem && error.code === "newer-format") refund();
+    if (error instanceof Problem && error.code === "newer-format") refundLookup();
     throw error;
   });
   if (record) {
-    refund();
+    refundLookup();
     if (revocationCount === cache.revocationCount)
       cache.known.set(id, { record, until: Date.now() + keyCacheMs });
   } else {
@@ -67,10 +67,10 @@ export function evictKey(service: Service, id: string): void {
  */
 function chargeLookup(cache: { bucketEmptyAt: number }, now: number): () => void {
   const bucketEmptyAt = Math.max(cache.bucketEmptyAt, now);
-  if (bucketEmptyAt - now >= BURST * REFILL_MS)
+  if (bucketEmptyAt - now >= MAX_LOOKUP_BURST * LOOKUP_REFILL_MS)
     throw new Problem("rate-limited", "Too many requests with unknown API keys.");
-  cache.bucketEmptyAt = bucketEmptyAt + REFILL_MS;
+  cache.bucketEmptyAt = bucketEmptyAt + LOOKUP_REFILL_MS;
   return () => {
-    cache.bucketEmptyAt -= REFILL_MS;
+    cache.bucketEmptyAt -= LOOKUP_REFILL_MS;
   };
 }

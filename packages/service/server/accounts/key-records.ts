@@ -1,7 +1,7 @@
 import { z } from "@hono/zod-openapi";
 import { type KeyInfo, keyInfo, type Scope } from "../../protocol/index.ts";
 import { randomToken } from "../digest.ts";
-import { awaitReply, newerFormatProblem, parseStored, QueuedReply } from "../instance/database.ts";
+import { awaitReply, newerFormatProblem, parseStoredObject, QueuedReply } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 
 /** Contains the key's SHA-256 hash, never the key itself. */
@@ -30,8 +30,8 @@ export async function findKey(service: Service, id: string): Promise<KeyRecord |
 export async function listTenantKeys(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
   const ids = (await awaitReply(service.redis.smembers(indexKey(service, tenant)))) as string[];
   if (ids.length === 0) return [];
-  const values: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
-  return parseRecords(values).filter((record) => record.tenant === tenant);
+  const recordTexts: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
+  return parseRecords(recordTexts).filter((record) => record.tenant === tenant);
 }
 
 export async function listAllKeys(service: Service): Promise<KeyRecord[]> {
@@ -89,15 +89,15 @@ function indexKey(service: Service, tenant: string | undefined): string {
   return `${service.namespaceOf({ tenant })}:svc:key-ids`;
 }
 
-function parseRecords(values: unknown): KeyRecord[] {
-  const records = Array.isArray(values) ? values.map(parseRecord) : [];
+function parseRecords(recordTexts: unknown): KeyRecord[] {
+  const records = Array.isArray(recordTexts) ? recordTexts.map(parseRecord) : [];
   return records.filter((record) => record !== undefined && record !== "newer");
 }
 
 /** Returns `undefined` for data that this service did not write. */
 function parseRecord(text: unknown): KeyRecord | "newer" | undefined {
-  const stored = parseStored(text);
-  return stored === "newer" ? stored : keyRecord.safeParse(stored).data;
+  const storedRecord = parseStoredObject(text);
+  return storedRecord === "newer" ? storedRecord : keyRecord.safeParse(storedRecord).data;
 }
 
 /**
@@ -108,9 +108,9 @@ const API_KEY_PATTERN = /^hf_([0-9A-Za-z]{12})_[\w-]{32}$/;
 
 /** The secret has 192 random bits. */
 export function newKey(): { readonly id: string; readonly key: string } {
-  const random = () => randomToken() + randomToken();
-  const id = random().replaceAll(/[_-]/g, "").slice(0, 12);
-  return { id, key: `hf_${id}_${random().slice(0, 32)}` };
+  const randomText = () => randomToken() + randomToken();
+  const id = randomText().replaceAll(/[_-]/g, "").slice(0, 12);
+  return { id, key: `hf_${id}_${randomText().slice(0, 32)}` };
 }
 
 /** Returns the ID if the string is formatted like a key. Doesn't verify the key. */

@@ -1,12 +1,12 @@
 import { sha256 } from "@holdfast/sdk/internal";
 import manifest from "../../../../package.json" with { type: "json" };
 import type { CreatedKey, KeyInfo, Me } from "../../protocol/index.ts";
-import { cached } from "../instance/cached.ts";
+import { cachePerTenant } from "../instance/cached.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, Problem, unprocessable } from "../problem.ts";
-import { audit } from "./audit.ts";
+import { invalidToken, Problem, validationProblem } from "../problem.ts";
+import { recordAuditEntry } from "./audit.ts";
 import { evictKey } from "./key-cache.ts";
 import {
   findKey,
@@ -26,15 +26,15 @@ import {
 } from "./permissions.ts";
 
 /** Per-tenant limit, so no tenant can fill the shared database. */
-const MAX_KEYS = 1000;
+const MAX_KEYS_PER_TENANT = 1000;
 /** How long an expired key stays in the list. */
 const EXPIRED_KEY_RETENTION_MS = 30 * 86_400_000;
 
 export function me(c: ServiceContext): Response {
-  const { expiresAt: _, user: _user, scopes, prefixes, names, ...others } = c.get("principal");
+  const { expiresAt: _, user: _user, scopes, prefixes, names, ...principalFields } = c.get("principal");
   const { version } = manifest;
   return c.json<Me>({
-    ...others,
+    ...principalFields,
     scopes: [...scopes],
     prefixes: [...prefixes],
     names: names && [...names],
@@ -48,7 +48,7 @@ export const createKey: Handler<"createKey"> = async (c, { body }) => {
   const tenant = resolveTenant(c, body.tenant);
   const permissions = resolveKeyPermissions(principal, body);
   if (permissions.expiresAt !== undefined && permissions.expiresAt <= Date.now())
-    throw unprocessable([{ field: "expiresAt", detail: "must be in the future." }]);
+    throw validationProblem([{ field: "expiresAt", detail: "must be in the future." }]);
   await pruneAndCheckKeyLimit(c, tenant);
 
   const { id, key } = newKey();
@@ -63,7 +63,7 @@ export const createKey: Handler<"createKey"> = async (c, { body }) => {
   };
   await putKey(service, record);
   const reason = `${body.label}: ${permissions.scopes.join(" ")}`;
-  audit(c, { action: "key-created", target: id, reason }, tenant);
+  recordAuditEntry(c, { action: "key-created", target: id, reason }, tenant);
   return c.json<CreatedKey, 201>({ ...toKeyInfo(record), key }, 201);
 };
 
@@ -74,14 +74,14 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   // A missing key could still be cached, because an earlier request may have deleted it but never received the
   // database's reply.
   if (record === undefined) evictKey(service, id);
-  if (record === undefined || !canManage(principal, record))
+  if (record === undefined || !canManageKey(principal, record))
     throw new Problem("not-found", "There is no API key with this ID.");
   try {
     await removeKeys(service, record.tenant, [id]);
   } finally {
     evictKey(service, id);
   }
-  audit(c, { action: "key-revoked", target: id, reason: record.label }, record.tenant);
+  recordAuditEntry(c, { action: "key-revoked", target: id, reason: record.label }, record.tenant);
   return c.body(null, 204);
 };
 
@@ -97,7 +97,7 @@ function resolveTenant(c: ServiceContext, requestedTenant: string | undefined): 
   if (requestedTenant === undefined || requestedTenant === principal.tenant) return principal.tenant;
   if (principal.via !== "operator") throw tenantForbidden();
   if (principal.tenant !== undefined)
-    throw unprocessable([{ field: "tenant", detail: "does not match the Holdfast-Tenant header." }]);
+    throw validationProblem([{ field: "tenant", detail: "does not match the Holdfast-Tenant header." }]);
   checkTenantLength(service, requestedTenant, "tenant");
   return requestedTenant;
 }
@@ -107,10 +107,12 @@ function resolveTenant(c: ServiceContext, requestedTenant: string | undefined): 
  * ignored here, because its user keeps getting new tokens. Otherwise the user couldn't revoke any key that outlives the
  * current token, which is almost every key.
  */
-function canManage(principal: Principal, record: KeyRecord): boolean {
+function canManageKey(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
-  const manager = principal.via === "jwt" ? { ...principal, expiresAt: undefined } : principal;
-  return principal.tenant === record.tenant && findMissingPermission(manager, record) === undefined;
+  const effectivePrincipal = principal.via === "jwt" ? { ...principal, expiresAt: undefined } : principal;
+  return (
+    principal.tenant === record.tenant && findMissingPermission(effectivePrincipal, record) === undefined
+  );
 }
 
 async function pruneAndCheckKeyLimit(
@@ -118,16 +120,19 @@ async function pruneAndCheckKeyLimit(
   tenant: string | undefined,
 ): Promise<void> {
   const records = await listTenantKeys(service, tenant);
-  const cutoff = Date.now() - EXPIRED_KEY_RETENTION_MS;
-  const expired = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < cutoff);
-  if (expired.length > 0)
+  const expiryCutoff = Date.now() - EXPIRED_KEY_RETENTION_MS;
+  const expiredKeys = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < expiryCutoff);
+  if (expiredKeys.length > 0)
     await removeKeys(
       service,
       tenant,
-      expired.map(({ id }) => id),
+      expiredKeys.map(({ id }) => id),
     );
-  if (records.length - expired.length >= MAX_KEYS)
-    throw new Problem("forbidden", `The limit of ${MAX_KEYS} keys has been reached. Revoke unused keys.`);
+  if (records.length - expiredKeys.length >= MAX_KEYS_PER_TENANT)
+    throw new Problem(
+      "forbidden",
+      `The limit of ${MAX_KEYS_PER_TENANT} keys has been reached. Revoke unused keys.`,
+    );
 }
 
 function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
@@ -137,7 +142,7 @@ function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
 const CACHE_MIN_KEYS = 1000;
 const CACHE_TTL_MS = 5000;
 
-const allKeys = /* @__PURE__ */ cached(
+const listKeysCached = /* @__PURE__ */ cachePerTenant(
   async ({ service, tenant }) => {
     return tenant === undefined ? listAllKeys(service) : listTenantKeys(service, tenant);
   },
@@ -149,25 +154,31 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
   const { service, principal } = c.var;
   const offset = Number(cursor);
   if (!Number.isSafeInteger(offset))
-    throw unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
-  // Without a tenant, `allKeys` returns every tenant's keys, which only the operator may see. Other callers without a
+    throw validationProblem([
+      { field: "cursor", detail: "must be the cursor returned with the previous page." },
+    ]);
+  // Without a tenant, `listKeysCached` returns every tenant's keys, which only the operator may see. Other callers without a
   // tenant only get the keys that have no tenant.
   const context = tenantContext(c);
   const canUseAllKeys = principal.via === "operator" || principal.tenant !== undefined;
-  const records = canUseAllKeys ? await allKeys(context) : await listTenantKeys(service, undefined);
+  const records = canUseAllKeys ? await listKeysCached(context) : await listTenantKeys(service, undefined);
   const searchText = contains.toLowerCase();
-  const matches = records.filter(
+  const matchingKeys = records.filter(
     (record) =>
-      canManage(principal, record) &&
+      canManageKey(principal, record) &&
       (searchText === "" || record.label.toLowerCase().includes(searchText) || record.id.includes(contains)),
   );
-  matches.sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
-  const end = Math.max(0, matches.length - offset);
-  const page = matches.slice(Math.max(0, end - limit), end);
+  matchingKeys.sort((a, b) => a.createdAt - b.createdAt || (a.id < b.id ? -1 : 1));
+  const pageEnd = Math.max(0, matchingKeys.length - offset);
+  const page = matchingKeys.slice(Math.max(0, pageEnd - limit), pageEnd);
   const lastUsedTimes = await readLastUsedTimes(
     service,
     page.map(({ id }) => id),
   );
   const keys = page.map((record) => ({ ...toKeyInfo(record), lastUsedAt: lastUsedTimes.get(record.id) }));
-  return c.json({ keys, total: matches.length, cursor: end > limit ? String(offset + limit) : undefined });
+  return c.json({
+    keys,
+    total: matchingKeys.length,
+    cursor: pageEnd > limit ? String(offset + limit) : undefined,
+  });
 };

@@ -9,15 +9,15 @@ import { lastUsedKey } from "./key-records.ts";
 
 const RECORD_INTERVAL_MS = 60_000;
 
-const lastRecordedAt = /* @__PURE__ */ mapPerService<number>(2000);
+const getRecordedTimes = /* @__PURE__ */ mapPerService<number>(2000);
 
 export function recordKeyUse(c: ServiceContext): void {
   const { principal, service } = c.var;
   if (principal?.via !== "key") return;
   const now = Date.now();
-  const recorded = lastRecordedAt(service);
-  if (now - (recorded.get(principal.id) ?? 0) < RECORD_INTERVAL_MS) return;
-  recorded.set(principal.id, now);
+  const recordedAtByKey = getRecordedTimes(service);
+  if (now - (recordedAtByKey.get(principal.id) ?? 0) < RECORD_INTERVAL_MS) return;
+  recordedAtByKey.set(principal.id, now);
   inBackground(c)(awaitReply(service.redis.hset(lastUsedKey(service), { [principal.id]: now })));
 }
 
@@ -30,8 +30,8 @@ export async function readLastUsedTimes(
   const timestamps = Array.isArray(reply) ? reply : [];
   return new Map(
     ids.flatMap((id, i) => {
-      const at = Number(timestamps[i] ?? Number.NaN);
-      return Number.isSafeInteger(at) && at > 0 ? [[id, at]] : [];
+      const lastUsedAt = Number(timestamps[i] ?? Number.NaN);
+      return Number.isSafeInteger(lastUsedAt) && lastUsedAt > 0 ? [[id, lastUsedAt]] : [];
     }),
   );
 }

@@ -4,8 +4,8 @@ import type { ServiceContext } from "../instance/context.ts";
 import type { Service } from "../instance/service.ts";
 import { maxTenantLength } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, missingScope, Problem, unprocessable } from "../problem.ts";
-import { check } from "../validate.ts";
+import { invalidToken, missingScope, Problem, validationProblem } from "../problem.ts";
+import { parseOrThrow } from "../validate.ts";
 
 /** Scopes are independent: locks:admin alone can't acquire or read locks. */
 
@@ -62,7 +62,7 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
   const principal = c.get("principal");
   const { maxTtlMs } = principal;
   if (maxTtlMs !== undefined && ttlMs > maxTtlMs)
-    throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} for this API key or token.` }]);
+    throw validationProblem([{ field, detail: `must be at most ${maxTtlMs} for this API key or token.` }]);
   if (maxTtlMs === undefined && ttlMs > msUntilExpiry(principal) + MAX_MINUTES_PAST_EXPIRY * 60_000)
     throw invalidToken(
       `${field} would make the lease outlast the auth token by more than ${MAX_MINUTES_PAST_EXPIRY} minutes. ` +
@@ -73,47 +73,54 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
 type KeyPermissions = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
 
 export function findMissingPermission(principal: Principal, permissions: KeyPermissions): string | undefined {
-  const scope = permissions.scopes.find((requested) => !hasScope(principal, requested));
-  if (scope !== undefined) return `the ${scope} scope`;
+  const lackingScope = permissions.scopes.find((requestedScope) => !hasScope(principal, requestedScope));
+  if (lackingScope !== undefined) return `the ${lackingScope} scope`;
   if (!permissions.prefixes.every((prefix) => canAccessPrefix(principal, prefix)))
     return "one of the prefixes";
-  if (exceeds(permissions.maxTtlMs, principal.maxTtlMs)) return `leases longer than ${principal.maxTtlMs} ms`;
+  if (exceedsLimit(permissions.maxTtlMs, principal.maxTtlMs))
+    return `leases longer than ${principal.maxTtlMs} ms`;
   if (exceedsRateLimit(permissions.rateLimit, principal.rateLimit)) return "a higher rate limit";
-  if (exceeds(permissions.expiresAt, principal.expiresAt)) return "a later expiry";
+  if (exceedsLimit(permissions.expiresAt, principal.expiresAt)) return "a later expiry";
   return undefined;
 }
 
-function exceeds(requested = Number.POSITIVE_INFINITY, allowed = Number.POSITIVE_INFINITY): boolean {
-  return requested > allowed;
+function exceedsLimit(
+  requestedLimit = Number.POSITIVE_INFINITY,
+  allowedLimit = Number.POSITIVE_INFINITY,
+): boolean {
+  return requestedLimit > allowedLimit;
 }
 
 function exceedsRateLimit(
-  requested: KeyPermissions["rateLimit"],
-  allowed: KeyPermissions["rateLimit"],
+  requestedRate: KeyPermissions["rateLimit"],
+  allowedRate: KeyPermissions["rateLimit"],
 ): boolean {
-  if (allowed === undefined) return false;
-  if (requested === undefined) return true;
+  if (allowedRate === undefined) return false;
+  if (requestedRate === undefined) return true;
   return (
-    requested.requests > allowed.requests ||
-    requested.requests * allowed.windowMs > allowed.requests * requested.windowMs
+    requestedRate.requests > allowedRate.requests ||
+    requestedRate.requests * allowedRate.windowMs > allowedRate.requests * requestedRate.windowMs
   );
 }
 
 export function resolveKeyPermissions(
   principal: Principal,
-  requested: CreateKeyRequest & { prefixes: string[] },
-): Omit<typeof requested, "tenant" | "label"> {
-  const { maxTtlMs = principal.maxTtlMs, rateLimit = principal.rateLimit, scopes, prefixes } = requested;
+  keyRequest: CreateKeyRequest & { prefixes: string[] },
+): Omit<typeof keyRequest, "tenant" | "label"> {
+  const { maxTtlMs = principal.maxTtlMs, rateLimit = principal.rateLimit, scopes, prefixes } = keyRequest;
   const permissions = {
     scopes,
     prefixes,
     maxTtlMs,
     rateLimit,
-    expiresAt: requested.expiresAt ?? principal.expiresAt,
+    expiresAt: keyRequest.expiresAt ?? principal.expiresAt,
   };
-  const missing = findMissingPermission(principal, permissions);
-  if (missing !== undefined)
-    throw new Problem("forbidden", `The new key cannot have a permission that your key lacks: ${missing}.`);
+  const missingPermission = findMissingPermission(principal, permissions);
+  if (missingPermission !== undefined)
+    throw new Problem(
+      "forbidden",
+      `The new key cannot have a permission that your key lacks: ${missingPermission}.`,
+    );
   return permissions;
 }
 
@@ -129,7 +136,7 @@ export function withTenant(
 ): Principal {
   if (requestedTenant === undefined || requestedTenant === principal.tenant) return principal;
   if (principal.via !== "operator") throw tenantForbidden();
-  check(tenantName, requestedTenant, TENANT_HEADER);
+  parseOrThrow(tenantName, requestedTenant, TENANT_HEADER);
   checkTenantLength(service, requestedTenant, TENANT_HEADER);
   return { ...principal, tenant: requestedTenant };
 }
@@ -139,7 +146,9 @@ export function tenantForbidden(): Problem {
 }
 
 export function checkTenantLength({ options }: Service, tenant: string, field: string): void {
-  const max = maxTenantLength(options.namespace);
-  if (tenant.length > max)
-    throw unprocessable([{ field, detail: `must be at most ${max} characters long on this service.` }]);
+  const maxLength = maxTenantLength(options.namespace);
+  if (tenant.length > maxLength)
+    throw validationProblem([
+      { field, detail: `must be at most ${maxLength} characters long on this service.` },
+    ]);
 }

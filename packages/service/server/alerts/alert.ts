@@ -1,11 +1,11 @@
 import type { AlertsOptions } from "../options/alerts.ts";
-import type { Finding, Rule } from "./problems.ts";
+import type { AlertRule, Finding } from "./problems.ts";
 
 /** A webhook payload describing one problem, or multiple problems of the same kind. */
 export interface Alert {
   /** Stays the same while the problem lasts, including in its `resolved` message. */
   readonly id: string;
-  readonly rule: Rule;
+  readonly rule: AlertRule;
   readonly tenant?: string;
   /** The lock or job name. For multiple problems, the name from the first one. */
   readonly name: string;
@@ -19,9 +19,9 @@ export interface Alert {
 
 const MAX_NAMES = 20;
 /** Maximum number of lost leases read per check. */
-export const MAX_LOSSES = 200;
+export const MAX_LOSSES_PER_CHECK = 200;
 
-const GROUP_MESSAGES: Readonly<Record<Rule, string>> = {
+const GROUP_MESSAGES: Readonly<Record<AlertRule, string>> = {
   failed: "jobs have failed",
   overdue: "jobs are overdue",
   held: "locks have been held for a long time",
@@ -30,15 +30,15 @@ const GROUP_MESSAGES: Readonly<Record<Rule, string>> = {
 };
 
 export function createAlert(
-  group: readonly Finding[],
+  problems: readonly Finding[],
   tenant: string | undefined,
   { dashboardUrl }: AlertsOptions,
 ): Alert {
-  const [first] = group as [Finding];
-  const { key, occurrence, rule, name } = first;
-  const since = Math.min(...group.map((problem) => problem.since));
-  const page = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
-  const query = tenant === undefined ? "" : `?tenant=${tenant}`;
+  const [firstProblem] = problems as [Finding];
+  const { key, occurrence, rule, name } = firstProblem;
+  const since = Math.min(...problems.map((problem) => problem.since));
+  const pageUrl = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
+  const tenantQuery = tenant === undefined ? "" : `?tenant=${tenant}`;
   const baseFields = {
     id: [key, tenant ?? "", ...(occurrence === undefined ? [] : [occurrence])].join(" "),
     rule,
@@ -46,14 +46,14 @@ export function createAlert(
     name,
     since,
   };
-  const url = `${page}${group.length === 1 ? toPath(name) : ""}${query}`;
-  const toLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
-  if (group.length === 1) return { ...baseFields, text: toLine(first.text), url };
-  const names = [...new Set(group.map((problem) => problem.name))].slice(0, MAX_NAMES);
+  const url = `${pageUrl}${problems.length === 1 ? toPath(name) : ""}${tenantQuery}`;
+  const formatAlertLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
+  if (problems.length === 1) return { ...baseFields, text: formatAlertLine(firstProblem.text), url };
+  const names = [...new Set(problems.map((problem) => problem.name))].slice(0, MAX_NAMES);
   const namesText = names.slice(0, 3).join(", ");
-  const isExactCount = rule !== "loss" || group.length < MAX_LOSSES;
-  const text = `${group.length}${isExactCount ? "" : " or more"} ${GROUP_MESSAGES[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
-  return { ...baseFields, names, text: toLine(text), url };
+  const isExactCount = rule !== "loss" || problems.length < MAX_LOSSES_PER_CHECK;
+  const text = `${problems.length}${isExactCount ? "" : " or more"} ${GROUP_MESSAGES[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
+  return { ...baseFields, names, text: formatAlertLine(text), url };
 }
 
 /** Slack rejects the entire message if a link reaches 3,000 characters. */
@@ -69,12 +69,12 @@ function toPath(name: string): string {
 }
 
 /** Line breaks, other control characters, bidirectional controls, and unpaired surrogates. */
-const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+const UNPRINTABLE_PATTERN = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
 /** Names, errors, and reasons are user input, so a line break in one could fake an additional alert. */
 function toOneLine(text: string): string {
   return text.replace(
-    UNPRINTABLE,
+    UNPRINTABLE_PATTERN,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 }

@@ -121,9 +121,13 @@ test("an alert is resolved only after a complete check shows that the problem is
     options,
   );
   const later = (more: Partial<CheckResult>) =>
-    findChanges(open.reported ?? EMPTY_REPORTED_STATE, seen({ now: now + 60_000, ...more }), options);
+    findChanges(open.nextState ?? EMPTY_REPORTED_STATE, seen({ now: now + 60_000, ...more }), options);
   expect(later({ complete: { locks: false, jobs: false } })).toMatchObject({ alerts: [], resolved: [] });
-  const { alerts, resolved, reported } = later({
+  const {
+    alerts,
+    resolved,
+    nextState: reported,
+  } = later({
     jobs: [{ ...job, overdue: false, error: null, lastSucceededAt: now }],
   });
   expect([alerts, reported?.open]).toEqual([[], []]);
@@ -132,7 +136,7 @@ test("an alert is resolved only after a complete check shows that the problem is
 });
 
 test("an alert is not resolved by a check that started before the check that raised it", () => {
-  const { reported = EMPTY_REPORTED_STATE } = findChanges(
+  const { nextState: reported = EMPTY_REPORTED_STATE } = findChanges(
     EMPTY_REPORTED_STATE,
     seen({ locks: [lockHeld("a", 3_600_000)] }),
     options,
@@ -145,7 +149,7 @@ test("an alert is not resolved by a check that started before the check that rai
 
 test("a long-hold alert stays open if heldMs is raised, and closes if the rule is disabled", () => {
   const check = seen({ locks: [lockHeld("a", 3_600_000)] });
-  const { reported = EMPTY_REPORTED_STATE } = findChanges(EMPTY_REPORTED_STATE, check, options);
+  const { nextState: reported = EMPTY_REPORTED_STATE } = findChanges(EMPTY_REPORTED_STATE, check, options);
   expect(findChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
   expect(findChanges(reported, check, { ...options, heldMs: false }).resolved).toMatchObject([
     { text: expect.stringMatching(/^No longer watched: /) },

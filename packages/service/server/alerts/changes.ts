@@ -1,15 +1,15 @@
-import { isAfter } from "../history/entries.ts";
+import { isIdAfter } from "../history/entries.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { type Alert, createAlert } from "./alert.ts";
 import { legacySince } from "./legacy.ts";
-import { type Finding, lossProblem, type Rule } from "./problems.ts";
-import { type CheckResult, findProblems, findStates } from "./state.ts";
+import { type AlertRule, type Finding, lossProblem } from "./problems.ts";
+import { type CheckResult, findProblemStates, findProblems } from "./state.ts";
 
 /** The stored record of what a webhook was sent. Later versions may add fields. */
 export interface ReportedState {
   readonly open: readonly OpenAlert[];
   /** After a grouped alert, new problems for that rule are held back until this time. */
-  readonly quiet: Partial<Record<Rule, number>>;
+  readonly quiet: Partial<Record<AlertRule, number>>;
   readonly loss: string;
   /** Start time of the check that stored this record. */
   readonly checkedAt: number;
@@ -23,12 +23,12 @@ interface OpenAlert {
 
 export const EMPTY_REPORTED_STATE: ReportedState = { open: [], quiet: {}, loss: "0-0", checkedAt: 0 };
 
-export interface Changes {
+export interface AlertChanges {
   readonly alerts: readonly Alert[];
   /** A grouped alert resolves when its last problem ends. */
   readonly resolved: readonly Alert[];
   /** The record to store after delivery, or `undefined` if no update is needed. */
-  readonly reported: ReportedState | undefined;
+  readonly nextState: ReportedState | undefined;
   /** Whether anything remains for a later check to send. */
   readonly isPostponed: boolean;
 }
@@ -37,7 +37,7 @@ export interface Changes {
  * Maximum number of new problems per rule that get individual alerts. If a rule has more, they're grouped into one
  * alert. Job rules have a higher limit because they matter most.
  */
-const MAX_INDIVIDUAL_ALERTS: Readonly<Record<Rule, number>> = {
+const MAX_INDIVIDUAL_ALERTS: Readonly<Record<AlertRule, number>> = {
   failed: 20,
   overdue: 20,
   held: 3,
@@ -47,7 +47,7 @@ const MAX_INDIVIDUAL_ALERTS: Readonly<Record<Rule, number>> = {
 const QUIET_PERIOD_MS = 900_000;
 /** Older losses are not reported. */
 const MAX_LOSS_AGE_MS = 2 * QUIET_PERIOD_MS;
-const MAX_PROBLEMS = 1000;
+const MAX_PROBLEMS_PER_RULE = 1000;
 /** How often the stored record of open alerts is rewritten. If the record expired, the alerts would be sent again. */
 const RENEW_INTERVAL_MS = 86_400_000;
 /**
@@ -56,68 +56,80 @@ const RENEW_INTERVAL_MS = 86_400_000;
  */
 const MAX_CHECK_MS = 60_000;
 
-export function findChanges(previous: ReportedState, check: CheckResult, options: AlertsOptions): Changes {
-  const ageMs = check.startedAt - previous.checkedAt;
+export function findChanges(
+  previousState: ReportedState,
+  check: CheckResult,
+  options: AlertsOptions,
+): AlertChanges {
+  const stateAgeMs = check.startedAt - previousState.checkedAt;
   // Another instance has already reported a newer check. Report nothing, because this check's older data would undo
   // that report.
-  if (ageMs < 0 && ageMs > -MAX_CHECK_MS)
-    return { alerts: [], resolved: [], reported: undefined, isPostponed: true };
-  const { stillOpen, resolved, hasEnded } = resolveAlerts(previous.open, check, options);
-  const { opened, quiet, loss, isPostponed } = openAlerts(previous, check, options);
+  if (stateAgeMs < 0 && stateAgeMs > -MAX_CHECK_MS)
+    return { alerts: [], resolved: [], nextState: undefined, isPostponed: true };
+  const { stillOpenAlerts, resolved, hasEndedProblem } = resolveAlerts(previousState.open, check, options);
+  const { openedAlerts, quiet, loss, isPostponed } = openNewAlerts(previousState, check, options);
   // Losses are one-time events, so they never stay open.
-  const open = [...stillOpen, ...opened.filter(({ alert }) => alert.rule !== "loss")];
+  const open = [...stillOpenAlerts, ...openedAlerts.filter(({ alert }) => alert.rule !== "loss")];
   const mustStore =
-    hasEnded || opened.length > 0 || (open.length > 0 && Math.abs(ageMs) >= RENEW_INTERVAL_MS);
+    hasEndedProblem ||
+    openedAlerts.length > 0 ||
+    (open.length > 0 && Math.abs(stateAgeMs) >= RENEW_INTERVAL_MS);
   return {
-    alerts: opened.map(({ alert }) => alert),
+    alerts: openedAlerts.map(({ alert }) => alert),
     resolved,
-    reported: mustStore ? { open, quiet, loss, checkedAt: check.startedAt } : undefined,
+    nextState: mustStore ? { open, quiet, loss, checkedAt: check.startedAt } : undefined,
     isPostponed,
   };
 }
 
-function resolveAlerts(open: readonly OpenAlert[], check: CheckResult, options: AlertsOptions) {
-  const problems = open.flatMap(({ alert, keys, since }) =>
+function resolveAlerts(openAlerts: readonly OpenAlert[], check: CheckResult, options: AlertsOptions) {
+  const problems = openAlerts.flatMap(({ alert, keys, since }) =>
     keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? legacySince(alert) })),
   );
-  const states = findStates(problems, check, options);
-  const stillOpen: OpenAlert[] = [];
+  const stateByKey = findProblemStates(problems, check, options);
+  const stillOpenAlerts: OpenAlert[] = [];
   const resolved: Alert[] = [];
-  for (const openAlert of open) {
+  for (const openAlert of openAlerts) {
     // Remove ended problems from the alert so they're reported again if they recur.
-    const keys = openAlert.keys.filter((key) => states.get(key) === "open");
-    const label = openAlert.keys.every((key) => states.get(key) === "resolved")
+    const keys = openAlert.keys.filter((key) => stateByKey.get(key) === "open");
+    const statusLabel = openAlert.keys.every((key) => stateByKey.get(key) === "resolved")
       ? "Resolved"
       : "No longer watched";
-    if (keys.length > 0) stillOpen.push({ ...openAlert, keys });
-    else resolved.push({ ...openAlert.alert, text: `${label}: ${openAlert.alert.text}` });
+    if (keys.length > 0) stillOpenAlerts.push({ ...openAlert, keys });
+    else resolved.push({ ...openAlert.alert, text: `${statusLabel}: ${openAlert.alert.text}` });
   }
-  return { stillOpen, resolved, hasEnded: [...states.values()].some((state) => state !== "open") };
+  return {
+    stillOpenAlerts,
+    resolved,
+    hasEndedProblem: [...stateByKey.values()].some((state) => state !== "open"),
+  };
 }
 
-function openAlerts(previous: ReportedState, check: CheckResult, options: AlertsOptions) {
+function openNewAlerts(previousState: ReportedState, check: CheckResult, options: AlertsOptions) {
   const { now, tenant } = check;
-  const reportedKeys = new Set(previous.open.flatMap(({ keys }) => keys));
+  const reportedKeys = new Set(previousState.open.flatMap(({ keys }) => keys));
   const losses = (options.losses === false ? [] : check.losses).filter(
-    ({ id, at }) => isAfter(id, previous.loss) && now - at < MAX_LOSS_AGE_MS,
+    ({ id, at }) => isIdAfter(id, previousState.loss) && now - at < MAX_LOSS_AGE_MS,
   );
   const problems = findProblems(check, options).filter(({ key }) => !reportedKeys.has(key));
   const newProblems = [...problems, ...losses.map(lossProblem)];
-  const quiet = { ...previous.quiet };
-  const groups: Finding[][] = [];
-  let { loss } = previous;
-  for (const rule of Object.keys(MAX_INDIVIDUAL_ALERTS) as Rule[]) {
-    const ruleProblems = newProblems.filter((problem) => problem.rule === rule).slice(0, MAX_PROBLEMS);
+  const quiet = { ...previousState.quiet };
+  const problemGroups: Finding[][] = [];
+  let { loss } = previousState;
+  for (const rule of Object.keys(MAX_INDIVIDUAL_ALERTS) as AlertRule[]) {
+    const ruleProblems = newProblems
+      .filter((problem) => problem.rule === rule)
+      .slice(0, MAX_PROBLEMS_PER_RULE);
     if (ruleProblems.length === 0 || (quiet[rule] ?? 0) > now) continue;
     const shouldGroup = ruleProblems.length > MAX_INDIVIDUAL_ALERTS[rule];
     if (shouldGroup) quiet[rule] = now + QUIET_PERIOD_MS;
-    groups.push(...(shouldGroup ? [ruleProblems] : ruleProblems.map((problem) => [problem])));
-    for (const { id } of rule === "loss" ? losses : []) if (isAfter(id, loss)) loss = id;
+    problemGroups.push(...(shouldGroup ? [ruleProblems] : ruleProblems.map((problem) => [problem])));
+    for (const { id } of rule === "loss" ? losses : []) if (isIdAfter(id, loss)) loss = id;
   }
-  const opened = groups.map((group) => ({
+  const openedAlerts = problemGroups.map((group) => ({
     alert: createAlert(group, tenant, options),
     keys: group.map(({ key }) => key),
     since: Object.fromEntries(group.map(({ key, since }) => [key, since])),
   }));
-  return { opened, quiet, loss, isPostponed: groups.flat().length < newProblems.length };
+  return { openedAlerts, quiet, loss, isPostponed: problemGroups.flat().length < newProblems.length };
 }

@@ -7,18 +7,18 @@ import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/jobs.ts";
 import { mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
-import type { Scan } from "../inventory/scan.ts";
+import type { ScanStatus } from "../inventory/scan.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { MAX_LOSSES } from "./alert.ts";
+import { MAX_LOSSES_PER_CHECK } from "./alert.ts";
 import { type CheckPlan, latestFailure } from "./schedule.ts";
 import { reportAlertError } from "./send.ts";
 import { type CheckResult, DEFAULT_HELD_MS, DEFAULT_WAITED_MS } from "./state.ts";
 
 /** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
-const MAX_INTERVAL_MS = 300_000;
+const MAX_CHECK_INTERVAL_MS = 300_000;
 
 interface CheckTenantOptions {
-  readonly scan: Scan;
+  readonly scan: ScanStatus;
   readonly before: CheckPlan | undefined;
   readonly readsHistory: boolean;
   readonly readsAllJobs: boolean;
@@ -27,25 +27,28 @@ interface CheckTenantOptions {
 /** If one read fails, the others are still used. */
 export async function checkTenant(
   context: TenantContext,
-  alerts: AlertsOptions,
-  { scan, before, readsHistory, readsAllJobs }: CheckTenantOptions,
+  alertOptions: AlertsOptions,
+  { scan, before: previousPlan, readsHistory, readsAllJobs }: CheckTenantOptions,
 ): Promise<{ readonly check: CheckResult; readonly plan: CheckPlan }> {
   const { tenant } = context;
   const checkedAt = Date.now();
-  const report = (error: unknown) => void reportAlertError(context, databaseProblem(error).logMessage);
-  const [locks, jobs, history] = await Promise.all([
-    readLocks(context, scan, "oldest").catch(report),
+  const reportReadError = (error: unknown) =>
+    void reportAlertError(context, databaseProblem(error).logMessage);
+  const [locks, jobs, lossHistory] = await Promise.all([
+    readLocks(context, scan, "oldest").catch(reportReadError),
     readJobs(context, scan, readsAllJobs ? JOBS_REFRESH_INTERVALS.now : JOBS_REFRESH_INTERVALS.alerts).catch(
-      report,
+      reportReadError,
     ),
-    readsHistory ? readLosses(context).catch(report) : { losses: [], nextAt: before?.historyAt },
+    readsHistory
+      ? readLosses(context).catch(reportReadError)
+      : { losses: [], nextAt: previousPlan?.historyAt },
   ]);
-  if (locks?.allRead === false || jobs?.complete === false)
+  if (locks?.hasReadAllNames === false || jobs?.complete === false)
     reportAlertError(context, "There are too many locks or jobs to check them all.");
-  if (locks && alerts.heldMs !== false) reportHiddenHolders(context, locks);
+  if (locks && alertOptions.heldMs !== false) reportHiddenHolders(context, locks);
 
   const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
-  const losses = history?.losses ?? [];
+  const losses = lossHistory?.losses ?? [];
   const check = {
     startedAt: checkedAt,
     now: Date.now(),
@@ -55,9 +58,9 @@ export async function checkTenant(
     jobs: jobs?.jobs ?? [],
     complete,
   };
-  const historyAt = history ? history.nextAt : 0;
+  const historyAt = lossHistory ? lossHistory.nextAt : 0;
   const inventoryAt = Math.min(
-    locks ? nextLockCheckAt(locks, alerts) : 0,
+    locks ? nextLockCheckAt(locks, alertOptions) : 0,
     jobs ? nextJobCheckAt(jobs) : 0,
     scan.complete ? Infinity : scan.nextAt,
     // 0 means some losses couldn't be read. Make the next check due immediately, even if the history looks quiet.
@@ -71,9 +74,9 @@ export async function checkTenant(
 }
 
 function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void {
-  const count = locks.filter(mayHideOlderHolder).length;
-  if (count === 0) return;
-  const locksText = count === 1 ? "1 shared lock" : `${count} shared locks`;
+  const sharedLockCount = locks.filter(mayHideOlderHolder).length;
+  if (sharedLockCount === 0) return;
+  const locksText = sharedLockCount === 1 ? "1 shared lock" : `${sharedLockCount} shared locks`;
   reportAlertError(
     context,
     `Could not find the oldest holder of ${locksText}, so a long-held lock may go unreported.`,
@@ -90,7 +93,7 @@ async function readLosses(
     return true;
   });
   const [losses, expiresAt] = await Promise.all([
-    latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES),
+    latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES_PER_CHECK),
     readNextExpiry(context),
   ]);
   return { losses, nextAt: isBehind ? 0 : expiresAt };
@@ -103,12 +106,12 @@ function nextLockCheckAt(
 ): number {
   const maxHeldMs = heldMs || Infinity;
   const maxWaitedMs = waitedMs || Infinity;
-  const intervalMs = Math.min(maxHeldMs, maxWaitedMs, MAX_INTERVAL_MS);
+  const intervalMs = Math.min(maxHeldMs, maxWaitedMs, MAX_CHECK_INTERVAL_MS);
   const thresholdTimes = locks.flatMap(({ holder, waitingSince = Infinity }) => [
     (holder?.since ?? Infinity) + maxHeldMs,
     waitingSince + maxWaitedMs,
   ]);
-  return earliest(
+  return earliestTime(
     thresholdTimes.filter((at) => at > readAt),
     readAt + (locks.length > 0 ? intervalMs : 2 * intervalMs),
   );
@@ -118,12 +121,12 @@ function nextJobCheckAt({ jobs, readAt }: AllJobs): number {
   // If the tenant has no jobs, don't schedule a check just to read them. The checks scheduled for its locks already run
   // often enough.
   const fullReadAt = jobs.length > 0 ? readAt + JOBS_REFRESH_INTERVALS.alerts() : Infinity;
-  return earliest(
+  return earliestTime(
     jobs.flatMap(({ checkAt }) => checkAt ?? []),
     fullReadAt,
   );
 }
 
-function earliest(times: readonly number[], latest: number): number {
-  return times.reduce((first, at) => Math.min(first, at), latest);
+function earliestTime(times: readonly number[], latestAllowedAt: number): number {
+  return times.reduce((earliestAt, at) => Math.min(earliestAt, at), latestAllowedAt);
 }

@@ -2,50 +2,57 @@ import { getRuntimeKey } from "hono/adapter";
 import { databaseProblem } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { forTenant, type TenantContext } from "../instance/tenant.ts";
-import { READ_REQUESTS } from "../inventory/locks.ts";
+import { INVENTORY_READ_REQUESTS } from "../inventory/locks.ts";
 import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
 import { MAX_TENANTS, readTenants } from "../inventory/tenants.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { checkTenant } from "./check-tenant.ts";
-import { type CheckPlan, isDue, readCheckTriggers, storePlans, wasActive } from "./schedule.ts";
-import { reportAlertError, SEND_REQUESTS, sendChanges } from "./send.ts";
+import {
+  type CheckPlan,
+  isCheckDue,
+  readCheckTriggers,
+  storePlans,
+  wasActiveSinceCheck,
+} from "./schedule.ts";
+import { REQUESTS_PER_SEND, reportAlertError, sendChanges } from "./send.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
-const MIN_INTERVAL_MS = 55_000;
+const MIN_CHECK_INTERVAL_MS = 55_000;
 /** An HTTP request skips the check if fewer database requests than this remain in its budget. */
-const MIN_REQUESTS = 34;
+const MIN_REQUEST_BUDGET = 34;
 
-const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
+const getLastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
 
 /**
  * Checks for problems once a minute, in the background of a request. A monitor polling /healthz is enough to trigger
  * it.
  */
-export function checkAlertsIfDue(context: TenantContext, alerts: AlertsOptions): void {
-  const last = lastCheck(context.service);
-  if (Date.now() - last.at < MIN_INTERVAL_MS || !context.db.hasRequestBudget(MIN_REQUESTS)) return;
+export function checkAlertsIfDue(context: TenantContext, alertOptions: AlertsOptions): void {
+  const lastCheck = getLastCheck(context.service);
+  if (Date.now() - lastCheck.at < MIN_CHECK_INTERVAL_MS || !context.db.hasRequestBudget(MIN_REQUEST_BUDGET))
+    return;
   // Check everything on startup, because the settings may have changed. Workers skip this, because their isolates start
   // too often.
-  const isStartup = last.at === 0 && getRuntimeKey() !== "workerd";
-  last.at = Date.now();
-  context.waitUntil(checkAlerts(context, alerts, isStartup));
+  const isStartup = lastCheck.at === 0 && getRuntimeKey() !== "workerd";
+  lastCheck.at = Date.now();
+  context.waitUntil(checkAlerts(context, alertOptions, isStartup));
 }
 
 /** @param isFullCheck - Whether to read all tenants and jobs, even those that aren't due. */
 export async function checkAlerts(
   context: TenantContext,
-  alerts: AlertsOptions,
+  alertOptions: AlertsOptions,
   isFullCheck: boolean,
 ): Promise<void> {
   const operatorContext = forTenant(context, undefined);
-  await checkDueTenants(operatorContext, alerts, isFullCheck).catch((error) =>
+  await checkDueTenants(operatorContext, alertOptions, isFullCheck).catch((error) =>
     reportAlertError(operatorContext, databaseProblem(error).logMessage),
   );
 }
 
 async function checkDueTenants(
   operatorContext: TenantContext,
-  alerts: AlertsOptions,
+  alertOptions: AlertsOptions,
   isFullCheck: boolean,
 ): Promise<void> {
   const triggers = await readCheckTriggers(operatorContext);
@@ -54,50 +61,54 @@ async function checkDueTenants(
   // That's enough for activity in any tenant to prevent the early return below, after which each tenant's own activity
   // is read.
   const mayBeDue = (plan: CheckPlan) =>
-    isDue(operatorContext, plan, plan.tenant === undefined ? triggers.activeAt : 0, triggers);
+    isCheckDue(operatorContext, plan, plan.tenant === undefined ? triggers.activeAt : 0, triggers);
   if (!isFullCheck && plansByTenant.size > 0 && !triggers.plans.some(mayBeDue)) return;
 
-  operatorContext.db.reserve(SEND_REQUESTS + alerts.webhooks.length);
-  const scan = await advanceScan(operatorContext, SCAN_STEP_INTERVALS.monitor, READ_REQUESTS);
+  operatorContext.db.reserveRequests(REQUESTS_PER_SEND + alertOptions.webhooks.length);
+  const scan = await advanceScan(operatorContext, SCAN_STEP_INTERVALS.monitor, INVENTORY_READ_REQUESTS);
   const tenants = await readTenants(operatorContext, scan);
   const activeAtByTenant = new Map([[undefined, triggers.activeAt], ...tenants.activeAt]);
   // A tenant that no longer exists gets one final check to resolve its alerts.
   const removedTenants = [...plansByTenant.keys()].filter((tenant) => !activeAtByTenant.has(tenant));
-  const due = [
+  const dueTenants = [
     ...[...activeAtByTenant].filter(
       ([tenant, activeAt]) =>
-        isFullCheck || isDue(operatorContext, plansByTenant.get(tenant), activeAt, triggers),
+        isFullCheck || isCheckDue(operatorContext, plansByTenant.get(tenant), activeAt, triggers),
     ),
     ...removedTenants.map((tenant) => [tenant, 0] as const),
   ];
-  const results = await Promise.all(
-    due.map(([tenant, activeAt]) => {
-      const before = plansByTenant.get(tenant);
+  const tenantChecks = await Promise.all(
+    dueTenants.map(([tenant, activeAt]) => {
+      const previousPlan = plansByTenant.get(tenant);
       const readsHistory =
-        isFullCheck || wasActive(before, activeAt) || (before?.historyAt ?? Infinity) <= Date.now();
-      return checkTenant(forTenant(operatorContext, tenant), alerts, {
+        isFullCheck ||
+        wasActiveSinceCheck(previousPlan, activeAt) ||
+        (previousPlan?.historyAt ?? Infinity) <= Date.now();
+      return checkTenant(forTenant(operatorContext, tenant), alertOptions, {
         scan,
-        before,
+        before: previousPlan,
         readsHistory,
         readsAllJobs: isFullCheck,
       });
     }),
   );
-  const unsent = await sendChanges(
+  const unsentTenants = await sendChanges(
     operatorContext,
-    alerts,
-    results.map(({ check }) => check),
+    alertOptions,
+    tenantChecks.map(({ check }) => check),
   );
 
-  for (const { plan } of results)
+  for (const { plan } of tenantChecks)
     plansByTenant.set(
       plan.tenant,
-      unsent.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
+      unsentTenants.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
     );
   await storePlans(
     operatorContext,
     triggers,
-    [...plansByTenant.values()].filter(({ tenant }) => activeAtByTenant.has(tenant) || unsent.has(tenant)),
+    [...plansByTenant.values()].filter(
+      ({ tenant }) => activeAtByTenant.has(tenant) || unsentTenants.has(tenant),
+    ),
   );
   if (!scan.complete)
     reportAlertError(

@@ -9,14 +9,14 @@ interface AlertSummary {
   readonly url: string;
 }
 
-/** @param id - Identical for identical alerts, so receivers can detect duplicates. */
+/** @param messageId - Identical for identical alerts, so receivers can detect duplicates. */
 export async function buildWebhookMessage(
   { kind = "signed", secret = "" }: AlertWebhook,
   {
     alerts,
     resolved,
   }: { readonly alerts: readonly AlertSummary[]; readonly resolved: readonly AlertSummary[] },
-  id: string,
+  messageId: string,
   now: number,
 ): Promise<{ headers: Record<string, string>; body: string }> {
   if (kind === "slack")
@@ -28,9 +28,9 @@ export async function buildWebhookMessage(
   });
   const timestamp = String(Math.floor(now / 1000));
   const headers = {
-    "webhook-id": id,
+    "webhook-id": messageId,
     "webhook-timestamp": timestamp,
-    "webhook-signature": await createSignatureHeader(secret, `${id}.${timestamp}.${body}`),
+    "webhook-signature": await createSignatureHeader(secret, `${messageId}.${timestamp}.${body}`),
   };
   return { headers: { ...JSON_HEADERS, ...headers }, body };
 }
@@ -39,7 +39,7 @@ export async function buildWebhookMessage(
  * Slack rejects messages with more than 50 blocks. The first `MAX_LINKED_ALERTS` alerts take two blocks each, for the text and
  * a link. The other alerts share the remaining blocks.
  */
-const MAX_BLOCKS = 50;
+const MAX_SLACK_BLOCKS = 50;
 const MAX_LINKED_ALERTS = 15;
 const MAX_SECTION_LENGTH = 3000;
 
@@ -47,24 +47,27 @@ const MAX_SECTION_LENGTH = 3000;
 function toSlackMessage(alerts: readonly AlertSummary[]): object {
   const escapeMarkup = (text: string) =>
     text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
-  const section = (text: string) => ({
+  const toSectionBlock = (text: string) => ({
     type: "section",
     text: { type: "plain_text", text: text.slice(0, MAX_SECTION_LENGTH).toWellFormed(), emoji: false },
   });
-  const link = (url: string) => `<${escapeMarkup(url).replaceAll("|", "%7C")}|Open in the dashboard>`;
-  const others = alerts.slice(MAX_LINKED_ALERTS).map(({ text }) => text);
+  const toDashboardLink = (url: string) =>
+    `<${escapeMarkup(url).replaceAll("|", "%7C")}|Open in the dashboard>`;
+  const unlinkedTexts = alerts.slice(MAX_LINKED_ALERTS).map(({ text }) => text);
   return {
     text: alerts.map(({ text }) => escapeMarkup(text)).join("\n"),
     blocks: [
       ...alerts
         .slice(0, MAX_LINKED_ALERTS)
         .flatMap(({ text, url }) => [
-          section(text),
-          { type: "context", elements: [{ type: "mrkdwn", text: link(url) }] },
+          toSectionBlock(text),
+          { type: "context", elements: [{ type: "mrkdwn", text: toDashboardLink(url) }] },
         ]),
-      ...chunk(others, Math.max(1, Math.ceil(others.length / (MAX_BLOCKS - 2 * MAX_LINKED_ALERTS)))).map(
-        (lines) =>
-          section(lines.map((line) => line.slice(0, MAX_SECTION_LENGTH / lines.length - 1)).join("\n")),
+      ...chunk(
+        unlinkedTexts,
+        Math.max(1, Math.ceil(unlinkedTexts.length / (MAX_SLACK_BLOCKS - 2 * MAX_LINKED_ALERTS))),
+      ).map((lines) =>
+        toSectionBlock(lines.map((line) => line.slice(0, MAX_SECTION_LENGTH / lines.length - 1)).join("\n")),
       ),
     ],
   };

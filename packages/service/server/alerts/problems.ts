@@ -5,7 +5,7 @@ import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.
 
 // Keys and message text for problems. state.ts decides what counts as a problem.
 
-export type Rule = "failed" | "overdue" | "held" | "waited" | "loss";
+export type AlertRule = "failed" | "overdue" | "held" | "waited" | "loss";
 
 export interface Finding {
   /**
@@ -15,27 +15,27 @@ export interface Finding {
   readonly key: string;
   /** Distinguishes this problem from a later one with the same key. Unlike `since`, it's stable across checks. */
   readonly occurrence?: number | undefined;
-  readonly rule: Rule;
+  readonly rule: AlertRule;
   readonly name: string;
   /** Milliseconds since the epoch. */
   readonly since: number;
   readonly text: string;
 }
 
-export function jobKey({ job }: JobSnapshot): string {
+export function jobProblemKey({ job }: JobSnapshot): string {
   return `job ${job}`;
 }
 
 /** All holders of a shared lock share one alert. */
-export function heldKey({ name, kind, holder }: LockSnapshot): string {
+export function longHoldKey({ name, kind, holder }: LockSnapshot): string {
   return kind === "mutex" ? `held ${name} ${holder?.fence ?? holder?.hash}` : `held ${name}`;
 }
 
-export function waitedKey({ name }: LockSnapshot): string {
+export function longWaitKey({ name }: LockSnapshot): string {
   return `waited ${name}`;
 }
 
-export function jobProblem(rule: Rule, snapshot: JobSnapshot, now: number): Finding {
+export function jobProblem(rule: AlertRule, snapshot: JobSnapshot, now: number): Finding {
   const { job, error, lastSucceededAt, startedAt } = snapshot;
   const lastSuccessText = lastSucceededAt === null ? "never" : `${formatDuration(now - lastSucceededAt)} ago`;
   const errorText = error ? ` (${error})` : "";
@@ -44,33 +44,33 @@ export function jobProblem(rule: Rule, snapshot: JobSnapshot, now: number): Find
       ? `The job ${job} has failed${errorText}; last success: ${lastSuccessText}.`
       : `The job ${job} is overdue; last success: ${lastSuccessText}${errorText && `; its latest run failed${errorText}`}.`;
   const since = lastSucceededAt ?? startedAt ?? 0;
-  return { key: jobKey(snapshot), occurrence: since, rule, name: job, since, text };
+  return { key: jobProblemKey(snapshot), occurrence: since, rule, name: job, since, text };
 }
 
-export function heldProblem(lock: LockSnapshot, since: number, now: number): Finding {
+export function longHoldProblem(lock: LockSnapshot, since: number, now: number): Finding {
   const { name, kind, holder } = lock;
-  const waiting = countLiveWaiters(lock);
+  const waiterCount = countLiveWaiters(lock);
   const holderName = displayNameFromMetadata(holder?.metadata);
   const heldText = `${name} has been held for ${formatDuration(now - since)}${holderName ? ` by ${holderName}` : ""}`;
-  const text = `${heldText}; ${waiting || "no"} ${waiting > 1 ? "callers are" : "caller is"} waiting for it.`;
+  const text = `${heldText}; ${waiterCount || "no"} ${waiterCount > 1 ? "callers are" : "caller is"} waiting for it.`;
   const occurrence = kind === "mutex" ? undefined : holder?.fence;
-  return { key: heldKey(lock), occurrence, rule: "held", name, since, text };
+  return { key: longHoldKey(lock), occurrence, rule: "held", name, since, text };
 }
 
-export function waitedProblem(lock: LockSnapshot, since: number, now: number): Finding {
+export function longWaitProblem(lock: LockSnapshot, since: number, now: number): Finding {
   const { name, joinedAt } = lock;
-  const waiting = countLiveWaiters(lock);
-  const text = `${waiting} ${waiting === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${formatDuration(now - since)}.`;
-  return { key: waitedKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
+  const waiterCount = countLiveWaiters(lock);
+  const text = `${waiterCount} ${waiterCount === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${formatDuration(now - since)}.`;
+  return { key: longWaitKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
 }
 
 export function lossProblem(event: LockEventBody): Finding {
   const { id, at: since, name, type, actor, actorLabel = actor, holderName, reason } = event;
-  const owner = holderName ?? actorLabel;
+  const ownerName = holderName ?? actorLabel;
   const text =
     type === "broken"
       ? `${name}: ${actorLabel} force-released the lock${holderName ? ` held by ${holderName}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
-      : `${name}: ${owner}'s lease ${type === "expired" ? "expired while its holder was active" : "was lost"}.`;
+      : `${name}: ${ownerName}'s lease ${type === "expired" ? "expired while its holder was active" : "was lost"}.`;
   return { key: `loss ${id}`, rule: "loss", name, since, text };
 }
 

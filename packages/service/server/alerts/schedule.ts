@@ -1,6 +1,6 @@
-import { failuresKey } from "@holdfast/sdk/internal";
+import { failedRunsKey } from "@holdfast/sdk/internal";
 import { isHistoryIdle } from "../history/skip-reads.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { RECORD_INTERVAL_MS } from "../inventory/lock-index.ts";
@@ -31,7 +31,7 @@ export interface CheckTriggers {
   readonly failed: ReadonlySet<string | undefined>;
 }
 
-const TTL_MS = 86_400_000;
+const PLANS_TTL_MS = 86_400_000;
 const CACHE_TTL_MS = 1000;
 /**
  * Activity up to this long before a check still counts as new, because activity is only recorded once a minute and
@@ -48,12 +48,12 @@ const getCache = /* @__PURE__ */ perService((): { triggers?: CheckTriggers } => 
 export async function readCheckTriggers(context: TenantContext): Promise<CheckTriggers> {
   const cache = getCache(context.service);
   if (cache.triggers && Math.abs(Date.now() - cache.triggers.readAt) < CACHE_TTL_MS) return cache.triggers;
-  const expected = new Set([undefined, ...(cache.triggers?.plans ?? []).map(({ tenant }) => tenant)]);
-  const triggers = await readForTenants(context, [...expected]);
+  const expectedTenants = new Set([undefined, ...(cache.triggers?.plans ?? []).map(({ tenant }) => tenant)]);
+  const triggers = await readForTenants(context, [...expectedTenants]);
   // If the plans list tenants we didn't know about, read again to get their job failures. This can't wait for the next
   // check, because the isolate may not survive until then.
   const tenants = triggers.plans.map(({ tenant }) => tenant);
-  cache.triggers = tenants.every((tenant) => expected.has(tenant))
+  cache.triggers = tenants.every((tenant) => expectedTenants.has(tenant))
     ? triggers
     : await readForTenants(context, tenants);
   return cache.triggers;
@@ -64,18 +64,20 @@ async function readForTenants(
   tenants: readonly (string | undefined)[],
 ): Promise<CheckTriggers> {
   const { checks, activity } = sharedKeys(service);
-  const keys = tenants.map((tenant) => failuresKey(service.namespaceOf({ tenant })));
-  const [text, activeAt, ...failures] = await awaitReply(
-    db.redis.mget<(string | null)[]>(checks, activity, ...keys),
+  const failureKeys = tenants.map((tenant) => failedRunsKey(service.namespaceOf({ tenant })));
+  const [plansJson, activeAt, ...failures] = await awaitReply(
+    db.redis.mget<(string | null)[]>(checks, activity, ...failureKeys),
   );
-  const plans = readStored<{ plans: CheckPlan[] }>(text)?.plans ?? [];
+  const plans = readStoredObject<{ plans: CheckPlan[] }>(plansJson)?.plans ?? [];
   const latestFailures = new Map(tenants.map((tenant, i) => [tenant, latestFailure(failures[i] ?? "")]));
-  const failed = plans.filter(({ tenant, failure }) => (latestFailures.get(tenant) ?? failure) !== failure);
+  const plansWithNewFailure = plans.filter(
+    ({ tenant, failure }) => (latestFailures.get(tenant) ?? failure) !== failure,
+  );
   return {
     readAt: Date.now(),
     plans,
     activeAt: Number(activeAt ?? 0),
-    failed: new Set(failed.map(({ tenant }) => tenant)),
+    failed: new Set(plansWithNewFailure.map(({ tenant }) => tenant)),
   };
 }
 
@@ -83,17 +85,18 @@ export function latestFailure(failures: string): string {
   return failures.split("\n", 1)[0] ?? "";
 }
 
-export function wasActive(plan: CheckPlan | undefined, activeAt: number): boolean {
+export function wasActiveSinceCheck(plan: CheckPlan | undefined, activeAt: number): boolean {
   return plan === undefined || activeAt + ACTIVITY_MARGIN_MS > plan.checkedAt;
 }
 
-export function isDue(
+export function isCheckDue(
   operatorContext: TenantContext,
   plan: CheckPlan | undefined,
   activeAt: number,
-  { failed }: CheckTriggers,
+  { failed: failedTenants }: CheckTriggers,
 ): boolean {
-  if (plan === undefined || failed.has(plan.tenant) || wasActive(plan, activeAt)) return true;
+  if (plan === undefined || failedTenants.has(plan.tenant) || wasActiveSinceCheck(plan, activeAt))
+    return true;
   const { tenant, checkedAt, nextAt, inventoryAt = nextAt } = plan;
   // `nextAt` includes lease expirations, so a lease that keeps being renewed would keep triggering checks. If this
   // instance served those renewals, it knows the lease is still held and uses `inventoryAt` instead.
@@ -106,5 +109,5 @@ export async function storePlans(
   plans: readonly CheckPlan[],
 ): Promise<void> {
   getCache(service).triggers = { ...triggers, plans, readAt: 0 };
-  await awaitReply(db.redis.set(sharedKeys(service).checks, JSON.stringify({ plans }), { px: TTL_MS }));
+  await awaitReply(db.redis.set(sharedKeys(service).checks, JSON.stringify({ plans }), { px: PLANS_TTL_MS }));
 }

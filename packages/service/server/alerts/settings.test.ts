@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { type AlertsOptions, checkAlerts } from "../options/alerts.ts";
+import { type AlertsOptions, checkAlertsOptions } from "../options/alerts.ts";
 import { isPrivateHost } from "../options/private-addresses.ts";
 import { createSignatureHeader } from "./signatures.ts";
 
@@ -52,13 +52,15 @@ const options = (url: string, more: Partial<AlertsOptions> = {}): AlertsOptions 
 describe("webhook URL validation", () => {
   test.each(INSIDE)("rejects the private host %s unless allowInside is set", (host) => {
     expect(isPrivateHost(new URL(`https://${host}/`).hostname)).toBe(true);
-    expect(() => checkAlerts(options(`https://${host}/`))).toThrow(/webhook 1 has a private network address/);
-    expect(() => checkAlerts(options(`http://${host}/`, { allowInside: true }))).not.toThrow();
+    expect(() => checkAlertsOptions(options(`https://${host}/`))).toThrow(
+      /webhook 1 has a private network address/,
+    );
+    expect(() => checkAlertsOptions(options(`http://${host}/`, { allowInside: true }))).not.toThrow();
   });
   test.each(OUTSIDE)("accepts the public host %s over HTTPS only", (host) => {
     expect(isPrivateHost(new URL(`https://${host}/`).hostname)).toBe(false);
-    expect(() => checkAlerts(options(`https://${host}/`))).not.toThrow();
-    expect(() => checkAlerts(options(`http://${host}/`))).toThrow(/https/);
+    expect(() => checkAlertsOptions(options(`https://${host}/`))).not.toThrow();
+    expect(() => checkAlertsOptions(options(`http://${host}/`))).toThrow(/https/);
   });
 });
 
@@ -76,7 +78,7 @@ test("invalid alert settings throw an error that does not reveal the webhook URL
     [{ held: 5 } as Partial<AlertsOptions>, /unknown setting: "held"/],
   ];
   for (const [more, message] of wrong) {
-    const check = () => checkAlerts(options(secret, more));
+    const check = () => checkAlertsOptions(options(secret, more));
     expect(check).toThrow(message);
     expect(check).not.toThrow(/very-secret/);
   }

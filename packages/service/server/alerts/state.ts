@@ -3,14 +3,14 @@ import { hasFailed, type JobSnapshot } from "../inventory/jobs.ts";
 import { isElectionLock, type LockSnapshot, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
+  type AlertRule,
   type Finding,
-  heldKey,
-  heldProblem,
-  jobKey,
   jobProblem,
-  type Rule,
-  waitedKey,
-  waitedProblem,
+  jobProblemKey,
+  longHoldKey,
+  longHoldProblem,
+  longWaitKey,
+  longWaitProblem,
 } from "./problems.ts";
 
 /**
@@ -55,12 +55,12 @@ export function findProblems({ now, locks, jobs }: CheckResult, options: AlertsO
     const rule = findViolatedRule(job, options);
     if (rule) problems.push(jobProblem(rule, job, now));
   }
-  for (const lock of locks.filter((candidate) => !isElectionLock(candidate))) {
+  for (const lock of locks.filter((candidateLock) => !isElectionLock(candidateLock))) {
     const { holder, waitingSince } = lock;
     if (heldMs !== false && holder && now - holder.since >= heldMs)
-      problems.push(heldProblem(lock, holder.since, now));
+      problems.push(longHoldProblem(lock, holder.since, now));
     if (waitedMs !== false && waitingSince !== undefined && now - waitingSince >= waitedMs)
-      problems.push(waitedProblem(lock, waitingSince, now));
+      problems.push(longWaitProblem(lock, waitingSince, now));
   }
   return problems;
 }
@@ -68,25 +68,25 @@ export function findProblems({ now, locks, jobs }: CheckResult, options: AlertsO
 function findViolatedRule(
   job: JobSnapshot,
   { failed = true, overdue = true }: AlertsOptions,
-): Rule | undefined {
+): AlertRule | undefined {
   if (overdue && job.overdue) return "overdue";
   return failed && hasFailed(job) ? "failed" : undefined;
 }
 
-export function findStates(
-  open: readonly OpenProblem[],
+export function findProblemStates(
+  openProblems: readonly OpenProblem[],
   check: CheckResult,
   options: AlertsOptions,
 ): Map<string, ProblemState> {
-  if (open.length === 0) return new Map();
-  const jobs = new Map(check.jobs.map((job) => [jobKey(job), job]));
+  if (openProblems.length === 0) return new Map();
+  const jobs = new Map(check.jobs.map((job) => [jobProblemKey(job), job]));
   const locks = new Map<string, LockSnapshot>();
-  for (const lock of check.locks) locks.set(heldKey(lock), lock).set(waitedKey(lock), lock);
+  for (const lock of check.locks) locks.set(longHoldKey(lock), lock).set(longWaitKey(lock), lock);
   const findState = (problem: OpenProblem) =>
     problem.rule === "failed" || problem.rule === "overdue"
       ? findJobState(problem, jobs.get(problem.key), check, options)
       : findLockState(problem, locks.get(problem.key), check, options);
-  return new Map(open.map((problem) => [problem.key, findState(problem)]));
+  return new Map(openProblems.map((problem) => [problem.key, findState(problem)]));
 }
 
 function findJobState(
@@ -106,11 +106,13 @@ function findLockState(
   { now, complete }: CheckResult,
   { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS }: AlertsOptions,
 ): ProblemState {
-  const limitMs = rule === "held" ? heldMs : waitedMs;
-  if (limitMs === false) return "unwatched";
+  const thresholdMs = rule === "held" ? heldMs : waitedMs;
+  if (thresholdMs === false) return "unwatched";
   if (!lock) return complete.locks ? "resolved" : "open";
-  if (rule === "waited") return now - (lock.waitingSince ?? now) >= limitMs / 2 ? "open" : "resolved";
+  if (rule === "waited") return now - (lock.waitingSince ?? now) >= thresholdMs / 2 ? "open" : "resolved";
   if (mayHideOlderHolder(lock)) return "open";
   const heldSince = lock.holder?.since ?? Infinity;
-  return heldSince <= since + SAME_HOLDER_TOLERANCE_MS || now - heldSince >= limitMs ? "open" : "resolved";
+  return heldSince <= since + SAME_HOLDER_TOLERANCE_MS || now - heldSince >= thresholdMs
+    ? "open"
+    : "resolved";
 }

@@ -26,7 +26,7 @@ const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) 
 }));
 
 /** `GET /healthz`: returns 200 if the store responds and the service isn't shutting down. */
-export async function health(c: ServiceContext): Promise<Response> {
+export async function checkHealth(c: ServiceContext): Promise<Response> {
   if (c.get("options").stopping?.aborted) throw stoppingProblem();
   const probe = getProbe(c.get("service"));
   // Let pages on disallowed origins detect that the service is up, so the client can report that its origin was

@@ -15,7 +15,7 @@ import { observeRequest } from "./observe.ts";
 import { mountOpenApiDocument } from "./openapi.ts";
 
 /** Paths the service handles. All others belong to the parent app. */
-const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
+const SERVICE_PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
 const AUTHENTICATED_PATHS = ["/v1/*", "/metrics"];
 
 /**
@@ -54,7 +54,7 @@ export function lockService<E extends Env = Env>(
     c.set("service", getService(serviceOptions));
     await next();
   };
-  for (const path of PATHS)
+  for (const path of SERVICE_PATHS)
     app.use(
       path,
       drainRejectedBody,
@@ -72,7 +72,7 @@ export function lockService<E extends Env = Env>(
   mountOpenApiDocument(app);
 
   rejectUnsupportedMethods(app);
-  for (const path of PATHS) app.all(path, handleUnmatchedRoute);
+  for (const path of SERVICE_PATHS) app.all(path, handleUnmatchedRoute);
   return app as unknown as Hono<E>;
 }
 
@@ -105,24 +105,24 @@ const COMMON_SECURITY_HEADERS = {
 
 function securityHeaders(): MiddlewareHandler {
   // HSTS applies to this host only, not its subdomains.
-  const https = secureHeaders({
+  const httpsHeaders = secureHeaders({
     ...COMMON_SECURITY_HEADERS,
     strictTransportSecurity: `max-age=${YEAR_SECONDS}`,
   });
-  const http = secureHeaders({ ...COMMON_SECURITY_HEADERS, strictTransportSecurity: false });
-  return (c, next) => (c.req.url.startsWith("https:") ? https : http)(c, next);
+  const httpHeaders = secureHeaders({ ...COMMON_SECURITY_HEADERS, strictTransportSecurity: false });
+  return (c, next) => (c.req.url.startsWith("https:") ? httpsHeaders : httpHeaders)(c, next);
 }
 
 /** Returns 405 for unsupported methods on every path registered so far. */
 function rejectUnsupportedMethods(app: ServiceApp): void {
-  const methods = new Map<string, Set<string>>();
+  const methodsByPath = new Map<string, Set<string>>();
   for (const { method, path } of app.routes) {
     if (method === "ALL") continue;
-    const allowedMethods = methods.get(path) ?? new Set();
-    methods.set(path, allowedMethods.add(method));
+    const allowedMethods = methodsByPath.get(path) ?? new Set();
+    methodsByPath.set(path, allowedMethods.add(method));
     if (method === "GET") allowedMethods.add("HEAD");
   }
-  for (const [path, allowedMethods] of methods) {
+  for (const [path, allowedMethods] of methodsByPath) {
     const allow = [...allowedMethods].join(", ");
     app.all(path, () => {
       throw new Problem("method-not-allowed", `This path supports ${allow}.`, { headers: { allow } });

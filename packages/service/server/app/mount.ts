@@ -3,31 +3,31 @@ import { listAudit } from "../accounts/audit.ts";
 import { createKey, listKeys, me, revokeKey } from "../accounts/key-routes.ts";
 import { checkName, requireScope } from "../accounts/permissions.ts";
 import { history } from "../history/find-events.ts";
-import { events } from "../history/live-stream.ts";
+import { streamEvents } from "../history/live-stream.ts";
 import type { Handler, Handlers, Route, ServiceApp, ServiceContext } from "../instance/context.ts";
 import { jobHandlers } from "../jobs/routes.ts";
 import * as acquiring from "../locks/acquire.ts";
 import { breakLock, resize } from "../locks/admin.ts";
-import { inspect, nodes } from "../locks/inspect.ts";
+import { inspect, listNodes } from "../locks/inspect.ts";
 import * as holding from "../locks/leases.ts";
-import { list } from "../locks/list.ts";
+import { listLocks } from "../locks/list.ts";
 import { wakeUps } from "../locks/wake-ups.ts";
 import { watch, watchOnce } from "../locks/watch.ts";
-import { metrics } from "../overview/metrics.ts";
-import { overview } from "../overview/overview.ts";
-import { stuck } from "../overview/stuck.ts";
+import { getMetrics } from "../overview/metrics.ts";
+import { getOverview } from "../overview/overview.ts";
+import { listStuck } from "../overview/stuck.ts";
 import { Problem } from "../problem.ts";
-import { check, readBody, readQuery } from "../validate.ts";
-import { health } from "./health.ts";
+import { parseOrThrow, readBody, readQuery } from "../validate.ts";
+import { checkHealth } from "./health.ts";
 
 export function mountRoutes(app: ServiceApp): void {
   const handlers: Handlers = {
     ...acquiring,
     ...holding,
     inspect,
-    list,
-    nodes,
-    health,
+    list: listLocks,
+    nodes: listNodes,
+    health: checkHealth,
     wakeUps,
     watch,
     watchOnce,
@@ -41,17 +41,17 @@ export function mountRoutes(app: ServiceApp): void {
     revokeKey,
     audit: listAudit,
     history,
-    events,
-    overview,
-    metrics,
-    stuck,
+    events: streamEvents,
+    overview: getOverview,
+    metrics: getMetrics,
+    stuck: listStuck,
   };
   for (const [name, route] of Object.entries(routes))
-    mount(app, route, handlers[name as keyof Handlers] as Handler<never>);
+    mountRoute(app, route, handlers[name as keyof Handlers] as Handler<never>);
 }
 
-type Params = Readonly<Record<string, string>>;
-type RouteHandler = (c: ServiceContext, params: Params) => Promise<Response>;
+type PathParams = Readonly<Record<string, string>>;
+type RouteHandler = (c: ServiceContext, params: PathParams) => Promise<Response>;
 
 /**
  * Handlers by method and path. `handleUnmatchedRoute` uses this to route a request when a proxy has decoded the slashes in its
@@ -59,15 +59,15 @@ type RouteHandler = (c: ServiceContext, params: Params) => Promise<Response>;
  */
 const routeHandlers = /* @__PURE__ */ new Map<string, RouteHandler>();
 
-function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
+function mountRoute(app: ServiceApp, route: Route, handler: Handler<never>): void {
   const { params, query, body } = route.request ?? {};
-  const schema = body?.content["application/json"]?.schema;
+  const bodySchema = body?.content["application/json"]?.schema;
   app.openAPIRegistry.registerPath(route);
   const routeHandler: RouteHandler = async (c, pathParams) => {
     requireScope(c, scopeOf(route));
     const { rawParams, url } = resolvePathParams(c.req.url, pathParams);
     const input = {
-      params: params && check(params, rawParams, "path"),
+      params: params && parseOrThrow(params, rawParams, "path"),
       query: query && readQuery(url, query),
     };
     const { name } = (input.params ?? {}) as { name?: string };
@@ -75,7 +75,7 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
       c.set("name", name);
       checkName(c, name);
     }
-    return handler(c, { ...input, body: schema && (await readBody(c.req.raw, schema)) } as never);
+    return handler(c, { ...input, body: bodySchema && (await readBody(c.req.raw, bodySchema)) } as never);
   };
   routeHandlers.set(`${route.method} ${route.path}`, routeHandler);
   // Use plain `:name` parameters. A regex on even one of them would stop Hono from using its fast router for any route.
@@ -88,15 +88,15 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
  */
 function resolvePathParams(
   url: string,
-  pathParams: Params,
-): { readonly rawParams: Params; readonly url: string } {
-  const [parameter] = Object.keys(pathParams);
-  if (parameter === undefined || pathParams[parameter] !== "-") return { rawParams: pathParams, url };
+  pathParams: PathParams,
+): { readonly rawParams: PathParams; readonly url: string } {
+  const [paramName] = Object.keys(pathParams);
+  if (paramName === undefined || pathParams[paramName] !== "-") return { rawParams: pathParams, url };
   const parsedUrl = new URL(url);
-  const name = parsedUrl.searchParams.get(parameter);
+  const name = parsedUrl.searchParams.get(paramName);
   if (name === null) return { rawParams: pathParams, url };
-  parsedUrl.searchParams.delete(parameter);
-  return { rawParams: { ...pathParams, [parameter]: name }, url: parsedUrl.href };
+  parsedUrl.searchParams.delete(paramName);
+  return { rawParams: { ...pathParams, [paramName]: name }, url: parsedUrl.href };
 }
 
 /**
@@ -108,19 +108,19 @@ export async function handleUnmatchedRoute(c: ServiceContext): Promise<Response>
   const method = c.req.method === "HEAD" ? "get" : c.req.method.toLowerCase();
   const { pathname } = new URL(c.req.url);
   for (const route of Object.values(routes) as Route[]) {
-    const [pathPrefix = "", parameter = "", pathSuffix = ""] = route.path.split(/\{(name|job)\}/);
-    const start = pathname.indexOf(pathPrefix) + pathPrefix.length;
-    const name = pathname.slice(start, pathname.length - pathSuffix.length);
+    const [pathPrefix = "", paramName = "", pathSuffix = ""] = route.path.split(/\{(name|job)\}/);
+    const nameStart = pathname.indexOf(pathPrefix) + pathPrefix.length;
+    const name = pathname.slice(nameStart, pathname.length - pathSuffix.length);
     const matchesRoute =
       route.method === method &&
-      parameter !== "" &&
+      paramName !== "" &&
       pathname.includes(pathPrefix) &&
       pathname.endsWith(pathSuffix);
     const isNameCandidate = name === "" ? pathSuffix !== "" : /^[^/]+(\/[^/]+)+$/.test(name);
     if (!matchesRoute || !isNameCandidate) continue;
     c.set("route", route.path);
     const routeHandler = routeHandlers.get(`${method} ${route.path}`);
-    if (routeHandler) return routeHandler(c, { [parameter]: decodeURIComponent(name) });
+    if (routeHandler) return routeHandler(c, { [paramName]: decodeURIComponent(name) });
   }
   return throwNotFound();
 }

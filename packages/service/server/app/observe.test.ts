@@ -2,7 +2,7 @@ import type { Hono } from "hono";
 import { afterEach, expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
 import { jsonLogs, type RequestEvent, type ServiceEvent } from "../options/events.ts";
-import { AS_OPERATOR, OPERATOR_KEY, send, sendAndWait, testService } from "../test-service.ts";
+import { OPERATOR_KEY, OPERATOR_REQUEST_INIT, send, sendAndWait, testService } from "../test-service.ts";
 import { lockService } from "./lock-service.ts";
 import { parseTraceparent } from "./observe.ts";
 
@@ -56,7 +56,7 @@ test("a client disconnect during upload is reported as status 499, not as a serv
       controller.error(new Error("aborted"));
     },
   });
-  const request = { ...AS_OPERATOR, method: "POST", body, duplex: "half", signal: client.signal };
+  const request = { ...OPERATOR_REQUEST_INIT, method: "POST", body, duplex: "half", signal: client.signal };
   expect((await app.request("/v1/locks/a/acquire", request)).status).toBe(499);
   expect(events).toMatchObject([{ type: "request", status: 499 }]);
 });

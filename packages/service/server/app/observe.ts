@@ -64,16 +64,18 @@ function describeFailure(error: Error | undefined): {
 /** Returns the OpenAPI route pattern. It ends with `*` if no route matched. */
 function findRoute(c: ServiceContext): string {
   const paths = matchedEntries(c).map(([, { path }]) => path);
-  const exact = paths.find((candidate) => !candidate.endsWith("*"));
-  const path = exact ?? (paths[0] ?? "*").replace(/\/v1\/\*$/, (rest) => c.get("route") ?? rest);
+  const exactPath = paths.find((candidate) => !candidate.endsWith("*"));
+  const path =
+    exactPath ?? (paths[0] ?? "*").replace(/\/v1\/\*$/, (wildcardPath) => c.get("route") ?? wildcardPath);
   return path.replace(/:(\w+)(?:\{[^}]*\})?/g, "{$1}");
 }
 
 /** Version, trace ID, span ID, and flags, plus optional fields from later versions. All-zero IDs are invalid. */
-const TRACEPARENT = /^(?!ff)([\da-f]{2})-(?!0{32})[\da-f]{32}-(?!0{16})[\da-f]{16}-[\da-f]{2}(?=(-.*)?$)/;
+const TRACEPARENT_PATTERN =
+  /^(?!ff)([\da-f]{2})-(?!0{32})[\da-f]{32}-(?!0{16})[\da-f]{16}-[\da-f]{2}(?=(-.*)?$)/;
 
 /** Returns only the version 00 fields (W3C Trace Context, "Versioning of traceparent"), or undefined if malformed. */
 export function parseTraceparent(header = ""): string | undefined {
-  const [standardFields, version, extraFields] = TRACEPARENT.exec(header) ?? [];
+  const [standardFields, version, extraFields] = TRACEPARENT_PATTERN.exec(header) ?? [];
   return version === "00" && extraFields !== undefined ? undefined : standardFields;
 }

@@ -1,9 +1,9 @@
 import { PROBLEMS } from "../../protocol/index.ts";
 import type { ServiceApp } from "../instance/context.ts";
 
-const PATH = "/openapi.json";
+const DOCUMENT_PATH = "/openapi.json";
 
-const INFO = {
+const API_INFO = {
   title: "Holdfast",
   version: "1",
   description:
@@ -33,14 +33,14 @@ export function mountOpenApiDocument(app: ServiceApp): void {
       value: { type: `urn:holdfast:problem:${code}`, title, status, code, detail: `${title}.` },
     });
   let document: ReturnType<ServiceApp["getOpenAPI31Document"]> | undefined;
-  app.get(PATH, (c) => {
+  app.get(DOCUMENT_PATH, (c) => {
     if (document === undefined) {
-      document = app.getOpenAPI31Document({ openapi: "3.1.0", info: INFO });
+      document = app.getOpenAPI31Document({ openapi: "3.1.0", info: API_INFO });
       describeDefaults(document);
     }
     // The app may be mounted under another app's path.
-    const base = c.req.path.slice(0, -PATH.length);
-    return c.json({ ...document, servers: [{ url: base || "/" }] });
+    const basePath = c.req.path.slice(0, -DOCUMENT_PATH.length);
+    return c.json({ ...document, servers: [{ url: basePath || "/" }] });
   });
 }
 

@@ -3,11 +3,11 @@
 /** Means that any lock may have changed. Earlier versions send only this. */
 const ANY_LOCK_CHANGED = "1";
 /** Subscribers reject messages much longer than this. */
-const MAX_LENGTH = 16_000;
+const MAX_MESSAGE_LENGTH = 16_000;
 
 export function encodeAnnouncement(names: readonly string[]): string {
   const text = JSON.stringify([...new Set(names)]);
-  return text.length > MAX_LENGTH ? ANY_LOCK_CHANGED : text;
+  return text.length > MAX_MESSAGE_LENGTH ? ANY_LOCK_CHANGED : text;
 }
 
 /** Returns `undefined` if any lock may have changed. */

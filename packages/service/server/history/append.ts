@@ -9,36 +9,36 @@ import { EVENT_FIELD } from "./entries.ts";
 // Redis's replies show that a key was missing (after a flush, for example), the TTL is set right away. Writes use a
 // pipeline because a script would be billed as one more command.
 
-type Event = Omit<LockEventBody, "id">;
+type HistoryEvent = Omit<LockEventBody, "id">;
 type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
 
 /** How often a history's TTL is refreshed. Short TTLs are refreshed more often. */
 const TTL_REFRESH_INTERVAL_MS = 3_600_000;
-const LOSS_EVENT_TYPES: ReadonlySet<Event["type"]> = new Set(["expired", "lost", "broken"]);
+const LOSS_EVENT_TYPES: ReadonlySet<HistoryEvent["type"]> = new Set(["expired", "lost", "broken"]);
 const MAX_LOSSES = 200;
 
 const ttlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
-export async function appendEvents(context: TenantContext, events: readonly Event[]): Promise<void> {
+export async function appendEvents(context: TenantContext, events: readonly HistoryEvent[]): Promise<void> {
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;
   const refreshedAt = ttlRefreshTimes(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
   const refreshTtl = Date.now() - refreshedAt >= Math.min(TTL_REFRESH_INTERVAL_MS, keepMs / 10);
-  const counts = [...counterIncrements(events)];
+  const increments = [...counterIncrements(events)];
   const pipeline = db.redis.pipeline();
-  for (const [field, amount] of counts) pipeline.hincrby(keys.counters, field, amount);
+  for (const [field, amount] of increments) pipeline.hincrby(keys.counters, field, amount);
   addToStream(context, pipeline, events, refreshTtl);
   const losses = events.filter(({ type }) => LOSS_EVENT_TYPES.has(type));
   for (const event of losses)
-    pipeline.xadd(keys.latestLosses, "*", toFields(event), maxLengthOption(MAX_LOSSES));
+    pipeline.xadd(keys.latestLosses, "*", toStreamFields(event), maxLengthOption(MAX_LOSSES));
   if (losses.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);
-  const replies = await send(context, pipeline, refreshTtl);
+  const replies = await sendPipeline(context, pipeline, refreshTtl);
   if (refreshTtl) return;
 
-  const unwrittenEvents = events.filter((_, i) => replies[counts.length + i] === null);
-  const mayBeNewHash = counts.every(([, amount], i) => Number(replies[i]) === amount);
+  const unwrittenEvents = events.filter((_, i) => replies[increments.length + i] === null);
+  const mayBeNewHash = increments.every(([, amount], i) => Number(replies[i]) === amount);
   if (unwrittenEvents.length > 0)
-    await send(context, addToStream(context, db.redis.pipeline(), unwrittenEvents, true), true);
+    await sendPipeline(context, addToStream(context, db.redis.pipeline(), unwrittenEvents, true), true);
   else if (mayBeNewHash) await db.redis.pexpire(keys.counters, keepMs);
 }
 
@@ -49,12 +49,15 @@ export async function appendEvents(context: TenantContext, events: readonly Even
 function addToStream(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
-  events: readonly Event[],
+  events: readonly HistoryEvent[],
   refreshTtl: boolean,
 ): Pipeline {
-  const { events: max, keepMs } = service.options.history;
+  const { events: maxEvents, keepMs } = service.options.history;
   for (const event of events)
-    pipeline.xadd(keys.events, "*", toFields(event), { ...maxLengthOption(max), nomkStream: !refreshTtl });
+    pipeline.xadd(keys.events, "*", toStreamFields(event), {
+      ...maxLengthOption(maxEvents),
+      nomkStream: !refreshTtl,
+    });
   // This message only wakes the followers. They read the events from the stream, so they never miss or duplicate any.
   pipeline.publish(keys.events, encodeAnnouncement(events.map(({ name }) => name)));
   if (!refreshTtl) return pipeline;
@@ -64,7 +67,7 @@ function addToStream(
 }
 
 /** Sends the pipeline. If it fails, we don't know which keys have a TTL, so the next write sets the TTLs again. */
-async function send(
+async function sendPipeline(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
   refreshTtl: boolean,
@@ -76,6 +79,6 @@ async function send(
   });
 }
 
-const toFields = (event: Event) => ({ [EVENT_FIELD]: JSON.stringify(event) });
+const toStreamFields = (event: HistoryEvent) => ({ [EVENT_FIELD]: JSON.stringify(event) });
 const maxLengthOption = (threshold: number) =>
   ({ trim: { type: "MAXLEN", comparison: "~", threshold } }) as const;

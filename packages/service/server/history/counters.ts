@@ -15,7 +15,7 @@ export const BUCKET_BOUNDS_MS = [
 
 const counterField = {
   count: (type: EventType) => `n:${type}`,
-  bucket: (type: EventType, bound: number | "inf") => `b:${type}:${bound}`,
+  bucket: (type: EventType, boundMs: number | "inf") => `b:${type}:${boundMs}`,
   sum: (type: EventType) => `s:${type}`,
 };
 
@@ -23,15 +23,18 @@ export function counterIncrements(
   events: readonly Pick<LockEventBody, "type" | "waitedMs" | "heldMs">[],
 ): Map<string, number> {
   const amountByField = new Map<string, number>();
-  const add = (name: string, amount: number) => {
-    if (amount > 0) amountByField.set(name, (amountByField.get(name) ?? 0) + amount);
+  const addIncrement = (fieldName: string, amount: number) => {
+    if (amount > 0) amountByField.set(fieldName, (amountByField.get(fieldName) ?? 0) + amount);
   };
   for (const { type, heldMs, waitedMs } of events) {
     const durationMs = heldMs ?? waitedMs;
-    if (durationMs === undefined) add(counterField.count(type), 1);
+    if (durationMs === undefined) addIncrement(counterField.count(type), 1);
     else {
-      add(counterField.bucket(type, BUCKET_BOUNDS_MS.find((bound) => durationMs <= bound) ?? "inf"), 1);
-      add(counterField.sum(type), durationMs);
+      addIncrement(
+        counterField.bucket(type, BUCKET_BOUNDS_MS.find((boundMs) => durationMs <= boundMs) ?? "inf"),
+        1,
+      );
+      addIncrement(counterField.sum(type), durationMs);
     }
   }
   return amountByField;
@@ -40,27 +43,27 @@ export function counterIncrements(
 interface EventCounts {
   readonly total: number;
   /**
-   * For each bound in `BUCKET_BOUNDS_MS`, the number of events that took at most that long. `timed`, below, is the total number
+   * For each bound in `BUCKET_BOUNDS_MS`, the number of events that took at most that long. `durationCount`, below, is the total number
    * of events that have a duration.
    */
-  readonly bucketCounts: readonly number[];
+  readonly cumulativeCounts: readonly number[];
   readonly durationCount: number;
   readonly sumMs: number;
 }
 
 function readEventCounts(fields: ReadonlyMap<string, number>, type: EventType): EventCounts {
-  const read = (name: string) => fields.get(name) ?? 0;
+  const readCounter = (fieldName: string) => fields.get(fieldName) ?? 0;
   let durationCount = 0;
-  const bucketCounts = BUCKET_BOUNDS_MS.map((bound) => {
-    durationCount += read(counterField.bucket(type, bound));
+  const cumulativeCounts = BUCKET_BOUNDS_MS.map((boundMs) => {
+    durationCount += readCounter(counterField.bucket(type, boundMs));
     return durationCount;
   });
-  durationCount += read(counterField.bucket(type, "inf"));
+  durationCount += readCounter(counterField.bucket(type, "inf"));
   return {
-    total: durationCount + read(counterField.count(type)),
-    bucketCounts,
+    total: durationCount + readCounter(counterField.count(type)),
+    cumulativeCounts,
     durationCount,
-    sumMs: read(counterField.sum(type)),
+    sumMs: readCounter(counterField.sum(type)),
   };
 }
 
@@ -72,12 +75,12 @@ export interface TenantCounters {
 
 export function formatCounters(tenants: readonly TenantCounters[]): string {
   const eventsMetric = "holdfast_lock_events_total";
-  const totals = tenants.flatMap(({ tenant, fields }) =>
+  const totalSamples = tenants.flatMap(({ tenant, fields }) =>
     lockEvent.shape.type.options.map((type) =>
       formatSample(eventsMetric, { tenant, type }, readEventCounts(fields, type).total),
     ),
   );
-  const histogram = (metric: string, help: string, outcomes: readonly EventType[]) => {
+  const formatHistogram = (metric: string, help: string, outcomes: readonly EventType[]) => {
     const samples = tenants.flatMap(({ tenant, fields }) =>
       outcomes.flatMap((outcome) =>
         histogramSamples(metric, { tenant, outcome }, readEventCounts(fields, outcome)),
@@ -92,21 +95,21 @@ export function formatCounters(tenants: readonly TenantCounters[]): string {
       eventsMetric,
       "counter",
       "Lock events for requests made through this service.",
-      totals,
+      totalSamples,
     ) +
-    histogram("holdfast_lock_wait_seconds", waitHelp, ["acquired", "timed-out"]) +
-    histogram("holdfast_lock_hold_seconds", holdHelp, ["released", "expired", "lost", "broken"])
+    formatHistogram("holdfast_lock_wait_seconds", waitHelp, ["acquired", "timed-out"]) +
+    formatHistogram("holdfast_lock_hold_seconds", holdHelp, ["released", "expired", "lost", "broken"])
   );
 }
 
 function histogramSamples(
   metric: string,
   labels: Labels,
-  { bucketCounts, durationCount, sumMs }: EventCounts,
+  { cumulativeCounts, durationCount, sumMs }: EventCounts,
 ): string[] {
   return [
-    ...BUCKET_BOUNDS_MS.map((bound, i) =>
-      formatSample(`${metric}_bucket`, { ...labels, le: String(bound / 1000) }, bucketCounts[i] ?? 0),
+    ...BUCKET_BOUNDS_MS.map((boundMs, i) =>
+      formatSample(`${metric}_bucket`, { ...labels, le: String(boundMs / 1000) }, cumulativeCounts[i] ?? 0),
     ),
     formatSample(`${metric}_bucket`, { ...labels, le: "+Inf" }, durationCount),
     formatSample(`${metric}_sum`, labels, sumMs / 1000),

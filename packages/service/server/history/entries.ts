@@ -1,6 +1,6 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { awaitReply, findField, readStored } from "../instance/database.ts";
+import { awaitReply, findField, readStoredObject } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import type { Principal } from "../options/options.ts";
 
@@ -9,11 +9,11 @@ export const EVENT_FIELD = "e";
 
 type Database = Pick<Service, "redis">;
 
-export type Entries = readonly (readonly [id: string, fields: readonly string[]])[];
+export type StreamEntries = readonly (readonly [id: string, fields: readonly string[]])[];
 
 /** Returns raw entries. Despite its types, the client doesn't convert them. */
-async function readEntries(pendingReply: Promise<unknown>): Promise<Entries> {
-  return (await awaitReply(pendingReply)) as Entries;
+async function readEntries(pendingReply: Promise<unknown>): Promise<StreamEntries> {
+  return (await awaitReply(pendingReply)) as StreamEntries;
 }
 
 /** Returns the events after an ID, oldest first. `full` means there may be more. */
@@ -21,28 +21,28 @@ export async function eventsAfter(
   { redis }: Database,
   key: string,
   id: string,
-  max: number,
-): Promise<{ events: LockEventBody[]; last: string; full: boolean }> {
-  const entries = await readEntries(redis.xrange(key, `(${id}`, "+", max));
+  maxEvents: number,
+): Promise<{ events: LockEventBody[]; lastId: string; full: boolean }> {
+  const entries = await readEntries(redis.xrange(key, `(${id}`, "+", maxEvents));
   return {
     events: decodeEvents(entries),
-    last: entries.at(-1)?.[0] ?? id,
-    full: entries.length === max,
+    lastId: entries.at(-1)?.[0] ?? id,
+    full: entries.length === maxEvents,
   };
 }
 
 export async function latestId({ redis }: Database, key: string): Promise<string> {
-  const [latest] = await readEntries(redis.xrevrange(key, "+", "-", 1));
-  return latest?.[0] ?? "0-0";
+  const [latestEntry] = await readEntries(redis.xrevrange(key, "+", "-", 1));
+  return latestEntry?.[0] ?? "0-0";
 }
 
 /** Whether entries after this ID may have been trimmed. */
 export async function mayBeTrimmedAfter({ redis }: Database, key: string, id: string): Promise<boolean> {
-  const [oldest] = await readEntries(redis.xrange(key, "-", "+", 1));
-  return oldest !== undefined && isAfter(oldest[0], id);
+  const [oldestEntry] = await readEntries(redis.xrange(key, "-", "+", 1));
+  return oldestEntry !== undefined && isIdAfter(oldestEntry[0], id);
 }
 
-export function isAfter(a: string, b: string): boolean {
+export function isIdAfter(a: string, b: string): boolean {
   const [aMs = 0n, aSequence = 0n] = a.split("-").map(BigInt);
   const [bMs = 0n, bSequence = 0n] = b.split("-").map(BigInt);
   return aMs > bMs || (aMs === bMs && aSequence > bSequence);
@@ -51,22 +51,22 @@ export function isAfter(a: string, b: string): boolean {
 export interface EventPage {
   readonly events: LockEventBody[];
   readonly from: string;
-  readonly isLast: boolean;
+  readonly isLastPage: boolean;
 }
 
 export async function* readPagesBackward(
   { redis }: Database,
   key: string,
   since: number,
-  size: number = PAGE_SIZE,
+  pageSize: number = PAGE_SIZE,
 ): AsyncGenerator<EventPage> {
-  for (let end = "+"; ; ) {
-    const entries = await readEntries(redis.xrevrange(key, end, String(since), size));
-    const from = entries.at(-1)?.[0] ?? "0-0";
-    const isLast = entries.length < size;
-    yield { events: decodeEvents(entries), from, isLast };
-    if (isLast) return;
-    end = `(${from}`;
+  for (let rangeEnd = "+"; ; ) {
+    const entries = await readEntries(redis.xrevrange(key, rangeEnd, String(since), pageSize));
+    const oldestId = entries.at(-1)?.[0] ?? "0-0";
+    const isLastPage = entries.length < pageSize;
+    yield { events: decodeEvents(entries), from: oldestId, isLastPage };
+    if (isLastPage) return;
+    rangeEnd = `(${oldestId}`;
   }
 }
 
@@ -74,23 +74,23 @@ export async function latestEvents(
   db: Database,
   key: string,
   since: number,
-  max: number,
+  maxEvents: number,
 ): Promise<LockEventBody[]> {
-  const found: LockEventBody[] = [];
-  for await (const { events } of readPagesBackward(db, key, since, Math.min(max, PAGE_SIZE))) {
-    found.push(...events);
-    if (found.length >= max) break;
+  const foundEvents: LockEventBody[] = [];
+  for await (const { events } of readPagesBackward(db, key, since, Math.min(maxEvents, PAGE_SIZE))) {
+    foundEvents.push(...events);
+    if (foundEvents.length >= maxEvents) break;
   }
-  return found.slice(0, max);
+  return foundEvents.slice(0, maxEvents);
 }
 
-export function decodeEvents(entries: Entries): LockEventBody[] {
-  return entries.flatMap(decode);
+export function decodeEvents(entries: StreamEntries): LockEventBody[] {
+  return entries.flatMap(decodeEntry);
 }
 
 /** Skips entries that aren't lock events or that only a newer version can read. */
-function decode([id, fields]: Entries[number]): LockEventBody[] {
-  const event = readStored<LockEventBody>(findField(fields, EVENT_FIELD));
+function decodeEntry([id, fields]: StreamEntries[number]): LockEventBody[] {
+  const event = readStoredObject<LockEventBody>(findField(fields, EVENT_FIELD));
   if (typeof event?.type !== "string" || typeof event.name !== "string") return [];
   return [{ at: Number.parseInt(id, 10), ...event, id } as LockEventBody];
 }
@@ -100,7 +100,7 @@ export interface EventQuery {
   readonly prefix?: string | undefined;
 }
 
-export function createFilter(
+export function createEventFilter(
   principal: Principal,
   { name, prefix = "" }: EventQuery,
 ): (event: LockEventBody) => boolean {

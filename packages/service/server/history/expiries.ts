@@ -3,7 +3,7 @@ import { ignoreUnreadable } from "@holdfast/sdk/internal";
 import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
-import type { Hold, Holds } from "./held-leases.ts";
+import type { HoldsByHolder, LeaseHold } from "./held-leases.ts";
 import { withLocalRenewals, withStoredRenewal } from "./renewals.ts";
 import type { NewEvent } from "./write-events.ts";
 
@@ -13,30 +13,30 @@ export const MAX_LOCKS_PER_STEP = 50;
  * How long to wait before treating a lease as expired. A last-moment release is only recorded after its response is
  * sent, and even later if the database is slow.
  */
-export const GRACE_MS = 3000;
+export const EXPIRY_GRACE_MS = 3000;
 
 /**
  * Finds the expired leases of crashed holders, which nobody reports. A lease that looks overdue may still be held,
  * because the history doesn't record extensions, so its lock is inspected first.
  */
-export async function findExpired(
+export async function findExpiredLeases(
   context: TenantContext,
-  openHolds: ReadonlyMap<string, Holds>,
+  openHolds: ReadonlyMap<string, HoldsByHolder>,
   expiredBefore: number,
 ) {
-  const isExpired = ({ expiresAt }: Hold) => expiresAt <= expiredBefore;
+  const isExpired = ({ expiresAt }: LeaseHold) => expiresAt <= expiredBefore;
   const holds = new Map(
-    [...openHolds].map(([name, stored]) => [name, withLocalRenewals(context, name, stored)]),
+    [...openHolds].map(([name, storedHolds]) => [name, withLocalRenewals(context, name, storedHolds)]),
   );
-  const overdue = [...holds].filter(([, leases]) => [...leases.values()].some(isExpired));
-  const expired: NewEvent[] = [];
+  const overdueLocks = [...holds].filter(([, leases]) => [...leases.values()].some(isExpired));
+  const expiredEvents: NewEvent[] = [];
   await Promise.all(
-    overdue.slice(0, MAX_LOCKS_PER_STEP).map(async ([name, previousHolds]) => {
+    overdueLocks.slice(0, MAX_LOCKS_PER_STEP).map(async ([name, previousHolds]) => {
       const expiryByHolder = await readCurrentExpiries(context, name).catch(ignoreUnreadable);
       // If a lock can't be read, stop tracking its leases so it doesn't block the checks of other locks.
       if (expiryByHolder === undefined) return void holds.set(name, new Map());
-      const remainingHolds = new Map<string, Hold>();
-      const hasEnded = (hash: string, hold: Hold) =>
+      const remainingHolds = new Map<string, LeaseHold>();
+      const hasEnded = (hash: string, hold: LeaseHold) =>
         !expiryByHolder.has(hash) && isExpired(hold) && expiryByHolder.size < MAX_HOLDERS;
       const latestHolds = await Promise.all(
         [...previousHolds].map(
@@ -45,13 +45,13 @@ export async function findExpired(
         ),
       );
       for (const [hash, hold] of latestHolds) {
-        if (hasEnded(hash, hold)) expired.push(expiredEvent(name, hash, hold));
+        if (hasEnded(hash, hold)) expiredEvents.push(expiredEvent(name, hash, hold));
         else remainingHolds.set(hash, { ...hold, expiresAt: expiryByHolder.get(hash) ?? hold.expiresAt });
       }
       holds.set(name, remainingHolds);
     }),
   );
-  return { holds, expired, more: overdue.length > MAX_LOCKS_PER_STEP };
+  return { holds, expired: expiredEvents, hasMore: overdueLocks.length > MAX_LOCKS_PER_STEP };
 }
 
 async function readCurrentExpiries(context: TenantContext, name: string): Promise<Map<string, number>> {
@@ -61,7 +61,7 @@ async function readCurrentExpiries(context: TenantContext, name: string): Promis
   return new Map(holders.map(({ hash, expiry }) => [hash, Math.floor(expiry + clockOffsetMs)]));
 }
 
-function expiredEvent(name: string, holder: string, hold: Hold): NewEvent {
+function expiredEvent(name: string, holder: string, hold: LeaseHold): NewEvent {
   const { ttlMs: _, overAt = Number.POSITIVE_INFINITY, ...lease } = hold;
   const { fence, expiresAt } = lease;
   const at = Math.min(expiresAt, overAt);

@@ -2,7 +2,7 @@ import { NoStreamsError } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
-import { eventsAfter, isAfter, latestId } from "./entries.ts";
+import { eventsAfter, isIdAfter, latestId } from "./entries.ts";
 
 const READ_BATCH_SIZE = 500;
 const MAX_BUFFERED_EVENTS = 2000;
@@ -17,15 +17,15 @@ const POLL_INTERVAL_MS = 900;
  * subscribes to the database and one reads from it, on behalf of the rest. Edge runtimes don't let requests share I/O,
  * so followers share only the buffered data, and each one also polls on its own timer.
  */
-export class Feed {
+export class EventFeed {
   readonly #service: Service;
-  readonly #key: string;
-  #entries: Entry[] = [];
-  /** The feed has every event after this ID, up to `last`. */
+  readonly #streamKey: string;
+  #entries: FeedEntry[] = [];
+  /** The feed has every event after this ID, up to `lastId`. */
   #startId = "";
-  last: string | undefined;
-  #hasUnread = false;
-  #readAt = Date.now();
+  lastId: string | undefined;
+  #hasUnreadEvents = false;
+  #lastReadAt = Date.now();
   /** Whether the database has no event streams, so nothing announces new events. */
   #isPolled = false;
   /**
@@ -38,7 +38,7 @@ export class Feed {
 
   constructor(service: Service, key: string) {
     this.#service = service;
-    this.#key = key;
+    this.#streamKey = key;
   }
 
   get hasListener(): boolean {
@@ -46,11 +46,11 @@ export class Feed {
   }
 
   /**
-   * Subscribes on behalf of all followers. If the database closes the subscription, this calls `end`, which must abort
+   * Subscribes on behalf of all followers. If the database closes the subscription, this calls `endStream`, which must abort
    * the `stopSignal` signal. If the database has no event streams, the followers poll, and this one still counts as the
    * subscriber so that the others don't try too.
    */
-  async listen(wake: () => void, stopSignal: AbortSignal, end: () => void): Promise<void> {
+  async listen(wakeFollower: () => void, stopSignal: AbortSignal, endStream: () => void): Promise<void> {
     const isSubscribed = this.#subscriberHeartbeats.has(stopSignal);
     const sendHeartbeat = () => this.#subscriberHeartbeats.set(stopSignal, Date.now());
     sendHeartbeat();
@@ -62,49 +62,53 @@ export class Feed {
     };
     stopSignal.addEventListener("abort", cleanup, { once: true });
     const onMessage = () => {
-      this.#hasUnread = true;
-      wake();
+      this.#hasUnreadEvents = true;
+      wakeFollower();
     };
     const subscription = await this.#service.store
-      .subscribe(this.#key, onMessage, stopSignal)
+      .subscribe(this.#streamKey, onMessage, stopSignal)
       .catch((error) => {
         if (!(error instanceof NoStreamsError)) throw error;
       });
     this.#isPolled = !subscription;
-    void subscription?.closed.then(end);
+    void subscription?.closed.then(endStream);
     // Events may have been missed while there was no subscriber.
-    if (this.last !== undefined) this.#hasUnread = true;
-    else this.#startId = this.last = await latestId(this.#service, this.#key);
+    if (this.lastId !== undefined) this.#hasUnreadEvents = true;
+    else this.#startId = this.lastId = await latestId(this.#service, this.#streamKey);
   }
 
   /**
    * Whether this follower should read from the database for all followers. It should if it has caught up with the feed,
    * no read is in progress, and either the database has unread events or the last read is old.
    */
-  isReadDue(last: string, keepAliveMs: number): boolean {
+  isReadDue(followerLastId: string, keepAliveMs: number): boolean {
     const now = Date.now();
     const isReading = now - this.#readingSince < LIVENESS_TIMEOUT_MS;
     const maxAgeMs = this.#isPolled ? POLL_INTERVAL_MS : keepAliveMs;
-    return !isReading && !this.#hasEventsAfter(last) && (this.#hasUnread || now - this.#readAt >= maxAgeMs);
+    return (
+      !isReading &&
+      !this.#hasEventsAfter(followerLastId) &&
+      (this.#hasUnreadEvents || now - this.#lastReadAt >= maxAgeMs)
+    );
   }
 
   async read(): Promise<void> {
-    const startId = this.last ?? "0-0";
+    const startId = this.lastId ?? "0-0";
     this.#readingSince = Date.now();
-    this.#hasUnread = false;
+    this.#hasUnreadEvents = false;
     try {
-      const page = await eventsAfter(this.#service, this.#key, startId, READ_BATCH_SIZE);
+      const page = await eventsAfter(this.#service, this.#streamKey, startId, READ_BATCH_SIZE);
       // This read was too slow, and another follower took over.
-      if (this.last !== startId) return;
-      this.last = page.last;
+      if (this.lastId !== startId) return;
+      this.lastId = page.lastId;
       this.#entries.push(...page.events.map(toEntry));
-      const evicted = this.#entries.splice(0, this.#entries.length - MAX_BUFFERED_EVENTS);
-      this.#startId = evicted.at(-1)?.id ?? this.#startId;
-      this.#hasUnread ||= page.full;
-      this.#readAt = Date.now();
-      if (page.events.length > 0) for (const wake of this.followers) wake();
+      const evictedEntries = this.#entries.splice(0, this.#entries.length - MAX_BUFFERED_EVENTS);
+      this.#startId = evictedEntries.at(-1)?.id ?? this.#startId;
+      this.#hasUnreadEvents ||= page.full;
+      this.#lastReadAt = Date.now();
+      if (page.events.length > 0) for (const wakeFollower of this.followers) wakeFollower();
     } catch (error) {
-      this.#hasUnread = true;
+      this.#hasUnreadEvents = true;
       throw error;
     } finally {
       this.#readingSince = 0;
@@ -112,51 +116,59 @@ export class Feed {
   }
 
   #hasEventsAfter(id: string): boolean {
-    return this.last !== undefined && isAfter(this.last, id);
+    return this.lastId !== undefined && isIdAfter(this.lastId, id);
   }
 
   /** Whether the feed still has every event read since this ID. */
   covers(id: string): boolean {
-    return this.last !== undefined && !isAfter(this.#startId, id);
+    return this.lastId !== undefined && !isIdAfter(this.#startId, id);
   }
 
-  async after(id: string): Promise<{ readonly entries: readonly Entry[]; readonly last: string }> {
-    const { last: lastReadId = id } = this;
+  async after(id: string): Promise<{ readonly entries: readonly FeedEntry[]; readonly lastId: string }> {
+    const { lastId: lastReadId = id } = this;
     if (this.covers(id)) {
-      const lastSeenIndex = this.#entries.findLastIndex((entry) => !isAfter(entry.id, id));
+      const lastSeenIndex = this.#entries.findLastIndex((entry) => !isIdAfter(entry.id, id));
       return {
         entries: this.#entries.slice(lastSeenIndex + 1),
-        last: this.#hasEventsAfter(id) ? lastReadId : id,
+        lastId: this.#hasEventsAfter(id) ? lastReadId : id,
       };
     }
     // The feed no longer has these events, so read the database. If the page isn't full, the follower has caught up to
     // at least `lastReadId`.
-    const { events, last, full } = await eventsAfter(this.#service, this.#key, id, READ_BATCH_SIZE);
-    return { entries: events.map(toEntry), last: full || isAfter(last, lastReadId) ? last : lastReadId };
+    const { events, lastId, full } = await eventsAfter(this.#service, this.#streamKey, id, READ_BATCH_SIZE);
+    return {
+      entries: events.map(toEntry),
+      lastId: full || isIdAfter(lastId, lastReadId) ? lastId : lastReadId,
+    };
   }
 }
 
-interface Entry {
+interface FeedEntry {
   readonly id: string;
   readonly event: LockEventBody;
   readonly text: string;
 }
 
-function toEntry(event: LockEventBody): Entry {
+function toEntry(event: LockEventBody): FeedEntry {
   const { id } = event;
   return { id, event, text: `id: ${id}\nevent: lock\ndata: ${JSON.stringify(event)}\n\n` };
 }
 
-const feeds = /* @__PURE__ */ perService((): Map<string, Feed> => new Map());
+const getFeeds = /* @__PURE__ */ perService((): Map<string, EventFeed> => new Map());
 
 /** Returns a history's feed, which exists as long as it has followers. */
-export function joinFeed(service: Service, key: string, wake: () => void, stopSignal: AbortSignal): Feed {
-  const feedsByKey = feeds(service);
-  const feed = feedsByKey.get(key) ?? new Feed(service, key);
+export function joinFeed(
+  service: Service,
+  key: string,
+  wakeFollower: () => void,
+  stopSignal: AbortSignal,
+): EventFeed {
+  const feedsByKey = getFeeds(service);
+  const feed = feedsByKey.get(key) ?? new EventFeed(service, key);
   feedsByKey.set(key, feed);
-  feed.followers.add(wake);
+  feed.followers.add(wakeFollower);
   const cleanup = () => {
-    feed.followers.delete(wake);
+    feed.followers.delete(wakeFollower);
     if (feed.followers.size === 0) feedsByKey.delete(key);
   };
   stopSignal.addEventListener("abort", cleanup, { once: true });

@@ -5,32 +5,32 @@ import { awaitReply } from "../instance/database.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 import {
-  createFilter,
+  createEventFilter,
   decodeEvents,
-  type Entries,
   type EventQuery,
-  isAfter,
+  isIdAfter,
   PAGE_SIZE,
   readPagesBackward,
+  type StreamEntries,
 } from "./entries.ts";
-import { readLatest } from "./latest-events.ts";
-import { indexedIds } from "./name-index.ts";
+import { readLatestEvents } from "./latest-events.ts";
+import { findIndexedIds } from "./name-index.ts";
 import { readPosition } from "./position.ts";
-import { catchUp } from "./processing.ts";
+import { catchUpOnHistory } from "./processing.ts";
 
 export const history: Handler<"history"> = async (c, { query: { since = 0, holder, ...search } }) => {
   const { service, principal } = c.var;
   const context = tenantContext(c);
   const { events, keepMs } = service.options.history;
-  await catchUp(context);
+  await catchUpOnHistory(context);
   const criteria = { ...search, events, since: Math.max(since, Date.now() - keepMs) };
-  const found = await (holder === undefined
+  const foundEvents = await (holder === undefined
     ? findEvents(context, principal, criteria)
     : eventsOfHolder(context, principal, holder, criteria));
-  return c.json({ events: sortChronologically(found) });
+  return c.json({ events: sortChronologically(foundEvents) });
 };
 
-interface Search extends EventQuery {
+interface EventSearch extends EventQuery {
   readonly since: number;
   readonly limit: number;
   readonly events: number;
@@ -40,17 +40,17 @@ interface Search extends EventQuery {
 async function findEvents(
   context: TenantContext,
   principal: Principal,
-  search: Search,
+  search: EventSearch,
 ): Promise<LockEventBody[]> {
   const { since, limit, name } = search;
-  const found = await searchHistory(context, principal, search);
-  if (name === undefined || found.length >= limit) return found;
-  const matchesFilter = createFilter(principal, search);
-  const foundIds = new Set(found.map(({ id }) => id));
-  const retainedEvents = (await readLatest(context, name)).filter(
+  const foundEvents = await searchHistory(context, principal, search);
+  if (name === undefined || foundEvents.length >= limit) return foundEvents;
+  const matchesFilter = createEventFilter(principal, search);
+  const foundIds = new Set(foundEvents.map(({ id }) => id));
+  const retainedEvents = (await readLatestEvents(context, name)).filter(
     (event) => !foundIds.has(event.id) && event.at >= since && matchesFilter(event),
   );
-  return [...found, ...retainedEvents].sort((a, b) => (isAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
+  return [...foundEvents, ...retainedEvents].sort((a, b) => (isIdAfter(a.id, b.id) ? -1 : 1)).slice(0, limit);
 }
 
 /** How many recent events to search before using the index, which may not have them yet. */
@@ -59,39 +59,46 @@ const MAX_UNINDEXED_EVENTS = 2000;
 async function searchHistory(
   context: TenantContext,
   principal: Principal,
-  search: Search,
+  search: EventSearch,
 ): Promise<LockEventBody[]> {
   const { since, limit, name, prefix = "", events } = search;
   const { db, keys } = context;
-  const matchesFilter = createFilter(principal, search);
+  const matchesFilter = createEventFilter(principal, search);
   const isUnfiltered = name === undefined && prefix === "" && principal.prefixes.includes("");
   const { at: indexedUpToId, read } = isUnfiltered ? { at: "", read: 0 } : await readPosition(context);
-  const found: LockEventBody[] = [];
+  const foundEvents: LockEventBody[] = [];
   let readCount = 0;
-  let end = "";
+  let oldestReadId = "";
   for await (const page of readPagesBackward(
     db,
     keys.events,
     since,
     isUnfiltered ? Math.min(limit, PAGE_SIZE) : PAGE_SIZE,
   )) {
-    found.push(...page.events.filter(matchesFilter));
-    if (found.length >= limit || page.isLast) return found.slice(0, limit);
+    foundEvents.push(...page.events.filter(matchesFilter));
+    if (foundEvents.length >= limit || page.isLastPage) return foundEvents.slice(0, limit);
     readCount += page.events.length;
-    end = page.from;
-    const isIndexed = !isUnfiltered && readCount >= MAX_UNINDEXED_EVENTS && !isAfter(end, indexedUpToId);
+    oldestReadId = page.from;
+    const isIndexed =
+      !isUnfiltered && readCount >= MAX_UNINDEXED_EVENTS && !isIdAfter(oldestReadId, indexedUpToId);
     if (isIndexed || !db.hasRequestBudget(1)) break;
   }
-  const prefixes = principal.prefixes.flatMap((allowed) => intersectPrefixes(allowed, prefix));
-  const names = (principal.names ?? []).filter((allowed) => allowed.startsWith(prefix));
-  const query = name === undefined ? { names, prefixes } : { names: [name], prefixes: [] };
-  const ids = await indexedIds(context, query, end, { read, events }, limit - found.length);
-  const recent = ids.filter((id) => Number.parseInt(id, 10) >= since);
-  if (recent.length === 0) return found;
+  const prefixes = principal.prefixes.flatMap((allowedPrefix) => intersectPrefixes(allowedPrefix, prefix));
+  const names = (principal.names ?? []).filter((allowedName) => allowedName.startsWith(prefix));
+  const indexQuery = name === undefined ? { names, prefixes } : { names: [name], prefixes: [] };
+  const ids = await findIndexedIds(
+    context,
+    indexQuery,
+    oldestReadId,
+    { read, events },
+    limit - foundEvents.length,
+  );
+  const recentIds = ids.filter((id) => Number.parseInt(id, 10) >= since);
+  if (recentIds.length === 0) return foundEvents;
   const pipeline = db.redis.pipeline();
-  for (const id of recent) pipeline.xrange(keys.events, id, id, 1);
-  const older = (await awaitReply(pipeline.exec<Entries[]>())).flatMap(decodeEvents);
-  return [...found, ...older.filter(matchesFilter)];
+  for (const id of recentIds) pipeline.xrange(keys.events, id, id, 1);
+  const olderEvents = (await awaitReply(pipeline.exec<StreamEntries[]>())).flatMap(decodeEvents);
+  return [...foundEvents, ...olderEvents.filter(matchesFilter)];
 }
 
 const MAX_SEARCHED_EVENTS = 20_000;
@@ -100,11 +107,11 @@ async function eventsOfHolder(
   { db, keys }: TenantContext,
   principal: Principal,
   holder: string,
-  search: Search,
+  search: EventSearch,
 ): Promise<LockEventBody[]> {
-  const matchesFilter = createFilter(principal, search);
+  const matchesFilter = createEventFilter(principal, search);
   const isHolder = holderFilter(holder);
-  const attempts = new Set<string | undefined>();
+  const attemptHashes = new Set<string | undefined>();
   const events: LockEventBody[] = [];
   let searchedCount = 0;
   for await (const page of readPagesBackward(db, keys.events, search.since)) {
@@ -113,21 +120,21 @@ async function eventsOfHolder(
       const { holder: hash, holderName, type, actor, actorLabel } = event;
       // A force release's actor isn't the holder.
       const actorNames = type === "broken" ? [] : [actor, actorLabel];
-      if (hash !== undefined && isHolder(hash, [holderName, ...actorNames])) attempts.add(hash);
+      if (hash !== undefined && isHolder(hash, [holderName, ...actorNames])) attemptHashes.add(hash);
     }
     searchedCount += page.events.length;
     if (searchedCount >= MAX_SEARCHED_EVENTS || !db.hasRequestBudget(1)) break;
   }
-  return events.filter((event) => attempts.has(event.holder)).slice(0, search.limit);
+  return events.filter((event) => attemptHashes.has(event.holder)).slice(0, search.limit);
 }
 
 /** Matches a hash prefix or whole words: `build-3` matches `build-3.example.com`, but not `build-30`. */
 export function holderFilter(
-  text: string,
+  holderQuery: string,
 ): (hash: string | undefined, names: readonly (string | undefined)[]) => boolean {
-  const searchText = text.toLowerCase();
-  const escaped = searchText.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-  const wholeWordPattern = new RegExp(`(?<![\\p{L}\\p{N}])${escaped}(?![\\p{L}\\p{N}])`, "u");
+  const searchText = holderQuery.toLowerCase();
+  const escapedText = searchText.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+  const wholeWordPattern = new RegExp(`(?<![\\p{L}\\p{N}])${escapedText}(?![\\p{L}\\p{N}])`, "u");
   const isHash = /^[0-9a-f]{6,40}$/.test(searchText);
   return (hash, names) =>
     (isHash && hash?.startsWith(searchText) === true) ||
@@ -138,15 +145,15 @@ export function holderFilter(
  * Sorts oldest first. A crashed holder's `expired` event is recorded late, so it's moved back to between that holder's
  * `acquired` event and the next holder's.
  */
-function sortChronologically(latestFirst: readonly LockEventBody[]): LockEventBody[] {
-  const ordered = latestFirst.filter(({ type }) => type !== "expired").reverse();
-  for (const event of latestFirst.filter(({ type }) => type === "expired").reverse())
-    ordered.splice(findPosition(event, ordered), 0, event);
-  return ordered;
+function sortChronologically(eventsNewestFirst: readonly LockEventBody[]): LockEventBody[] {
+  const orderedEvents = eventsNewestFirst.filter(({ type }) => type !== "expired").reverse();
+  for (const event of eventsNewestFirst.filter(({ type }) => type === "expired").reverse())
+    orderedEvents.splice(findInsertIndex(event, orderedEvents), 0, event);
+  return orderedEvents;
 }
 
-function findPosition(expired: LockEventBody, events: readonly LockEventBody[]): number {
-  const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expired;
+function findInsertIndex(expiredEvent: LockEventBody, events: readonly LockEventBody[]): number {
+  const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expiredEvent;
   const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
   const acquiredIndex = events.findIndex((event) => isGrant(event) && event.holder === holder);
   /**

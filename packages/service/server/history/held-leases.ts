@@ -1,11 +1,11 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { EVENT_TYPES } from "../../protocol/shared-types.ts";
 import type { Command } from "../instance/database.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { legacyHoldFields } from "./legacy.ts";
 
-export interface Hold {
+export interface LeaseHold {
   /** When the lease expires unless extended, by the service's clock. */
   readonly expiresAt: number;
   /** See legacy.ts. */
@@ -21,7 +21,7 @@ export interface Hold {
 }
 
 /** Leases by attempt hash. */
-export type Holds = ReadonlyMap<string, Hold>;
+export type HoldsByHolder = ReadonlyMap<string, LeaseHold>;
 
 /**
  * The end of a lease. It can appear in the history before the lease's grant, if another request or instance records the
@@ -42,44 +42,57 @@ const END_EVENT_TYPES = /* @__PURE__ */ EVENT_TYPES.filter(
 
 /** @param endByHolder - The latest lease end for each holder. Updated from these events. */
 export function applyEventsToHolds(
-  before: Holds,
+  previousHolds: HoldsByHolder,
   events: readonly LockEventBody[],
   endByHolder: Map<string, Ended>,
-): Map<string, Hold> {
-  const held = new Map(before);
+): Map<string, LeaseHold> {
+  const currentHolds = new Map(previousHolds);
   /** Exclusive grants. */
   const exclusiveGrants: { fence: number; at: number }[] = [];
   for (const event of events) {
     const { type, holder, fence, expiresAt, at, actor, actorLabel, holderName, kind, mode } = event;
     if (holder === undefined) {
-      if (type === "broken") held.clear();
+      if (type === "broken") currentHolds.clear();
     } else if (END_EVENT_TYPES.includes(type))
-      endByHolder.set(holder, { holder, at, fence, wasOpen: held.delete(holder) });
+      endByHolder.set(holder, { holder, at, fence, wasOpen: currentHolds.delete(holder) });
     else if (type === "acquired") {
       if (mode === "exclusive" && fence !== undefined) exclusiveGrants.push({ fence, at });
-      if (expiresAt === undefined || hasEnded(event, endByHolder.get(holder)) || held.size >= MAX_HOLDERS)
+      if (
+        expiresAt === undefined ||
+        hasEnded(event, endByHolder.get(holder)) ||
+        currentHolds.size >= MAX_HOLDERS
+      )
         continue;
-      const legacy = legacyHoldFields(at, expiresAt);
-      held.set(holder, { expiresAt, ...legacy, fence, actor, actorLabel, holderName, kind, mode });
+      const legacyFields = legacyHoldFields(at, expiresAt);
+      currentHolds.set(holder, {
+        expiresAt,
+        ...legacyFields,
+        fence,
+        actor,
+        actorLabel,
+        holderName,
+        kind,
+        mode,
+      });
     }
   }
-  for (const [holder, hold] of held) {
+  for (const [holder, hold] of currentHolds) {
     const laterGrantTimes = exclusiveGrants
       .filter(({ fence }) => fence > (hold.fence ?? fence))
       .map(({ at }) => at);
     if (laterGrantTimes.length > 0)
-      held.set(holder, { ...hold, overAt: Math.min(...laterGrantTimes, hold.overAt ?? Infinity) });
+      currentHolds.set(holder, { ...hold, overAt: Math.min(...laterGrantTimes, hold.overAt ?? Infinity) });
   }
-  return held;
+  return currentHolds;
 }
 
 /**
- * Whether the lease from this grant has already ended. One attempt can acquire several leases in turn, so `end` only
+ * Whether the lease from this grant has already ended. One attempt can acquire several leases in turn, so `leaseEnd` only
  * counts if it belongs to this lease or a later one.
  */
-function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean {
-  if (end === undefined) return false;
-  return fence !== undefined && end.fence !== undefined ? fence <= end.fence : at <= end.at;
+function hasEnded({ at, fence }: LockEventBody, leaseEnd: Ended | undefined): boolean {
+  if (leaseEnd === undefined) return false;
+  return fence !== undefined && leaseEnd.fence !== undefined ? fence <= leaseEnd.fence : at <= leaseEnd.at;
 }
 
 /** How late a grant can be recorded after its lease ends. */
@@ -104,28 +117,29 @@ export function findUnmatchedEnds(endByHolder: ReadonlyMap<string, Ended>): Ende
 export async function readHolds(
   { db: { redis }, keys }: TenantContext,
   names: readonly string[],
-): Promise<Map<string, Holds>> {
+): Promise<Map<string, HoldsByHolder>> {
   if (names.length === 0) return new Map();
-  const values = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
-  return new Map(names.map((name, i) => [name, decode(values[i])]));
+  const encodedHolds = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
+  return new Map(names.map((name, i) => [name, decodeHolds(encodedHolds[i])]));
 }
 
 export function holdUpdateCommands(
   { keys }: TenantContext,
-  before: ReadonlyMap<string, Holds>,
-  after: ReadonlyMap<string, Holds>,
+  holdsBefore: ReadonlyMap<string, HoldsByHolder>,
+  holdsAfter: ReadonlyMap<string, HoldsByHolder>,
   keepMs: number,
 ): Command[] {
-  const changed = [...after].filter(
-    ([name, holds]) => encode(holds) !== encode(before.get(name) ?? new Map()),
+  const changedLocks = [...holdsAfter].filter(
+    ([name, holds]) => encodeHolds(holds) !== encodeHolds(holdsBefore.get(name) ?? new Map()),
   );
-  const freedNames = changed.filter(([, holds]) => holds.size === 0).map(([name]) => name);
-  const heldLocks = changed.filter(([, holds]) => holds.size > 0);
-  const earliestExpiry = (holds: Holds) => Math.min(...[...holds.values()].map(({ expiresAt }) => expiresAt));
+  const freedNames = changedLocks.filter(([, holds]) => holds.size === 0).map(([name]) => name);
+  const heldLocks = changedLocks.filter(([, holds]) => holds.size > 0);
+  const earliestExpiry = (holds: HoldsByHolder) =>
+    Math.min(...[...holds.values()].map(({ expiresAt }) => expiresAt));
   const commands: Command[] = [
     ["HDEL", keys.holds, ...freedNames],
     ["ZREM", keys.due, ...freedNames],
-    ["HSET", keys.holds, ...heldLocks.flatMap(([name, holds]) => [name, encode(holds)])],
+    ["HSET", keys.holds, ...heldLocks.flatMap(([name, holds]) => [name, encodeHolds(holds)])],
     ["ZADD", keys.due, ...heldLocks.flatMap(([name, holds]) => [earliestExpiry(holds), name])],
   ];
   const writeCommands = commands.filter((command) => command.length > 2);
@@ -133,12 +147,12 @@ export function holdUpdateCommands(
   return writeCommands.length === 0 ? [] : [...writeCommands, ...ttlCommands];
 }
 
-function encode(holds: Holds): string {
+function encodeHolds(holds: HoldsByHolder): string {
   return JSON.stringify({ holds: Object.fromEntries(holds) });
 }
 
-function decode(text: string | null | undefined): Holds {
-  const { holds = {} } = readStored<{ holds?: Record<string, Hold> }>(text) ?? {};
+function decodeHolds(text: string | null | undefined): HoldsByHolder {
+  const { holds = {} } = readStoredObject<{ holds?: Record<string, LeaseHold> }>(text) ?? {};
   return new Map(Object.entries(holds));
 }
 
@@ -149,7 +163,7 @@ export type FindActor = (name: string, hash: string) => string | undefined;
 export async function readActors(context: TenantContext, names: readonly string[]): Promise<FindActor> {
   if (names.length === 0 || !context.service.options.hasHistory) return () => undefined;
   // If the read fails, holders are still shown by hash.
-  const holds = await readHolds(context, [...new Set(names)]).catch(() => new Map<string, Holds>());
+  const holds = await readHolds(context, [...new Set(names)]).catch(() => new Map<string, HoldsByHolder>());
   return (name, hash) => {
     const hold = holds.get(name)?.get(hash);
     return hold?.actorLabel ?? hold?.actor;

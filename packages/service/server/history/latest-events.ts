@@ -1,15 +1,15 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { chunk, groupBy } from "../arrays.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { isAfter } from "./entries.ts";
+import { isIdAfter } from "./entries.ts";
 
 /**
  * Keeps each lock's latest events. All locks share one history, so busy locks would otherwise push out a rarely used
  * lock's events. A hash stores the events as JSON, and a sorted set orders lock names by last use.
  */
 
-const MAX_EVENTS = 10;
+const MAX_EVENTS_PER_LOCK = 10;
 const NAMES_PER_BATCH = 200;
 
 export async function storeLatestEvents(
@@ -18,18 +18,21 @@ export async function storeLatestEvents(
 ): Promise<void> {
   const { service, db, keys } = context;
   const { events: maxNames, keepMs } = service.options.history;
-  const byName = [...groupBy(events, ({ name }) => name)];
-  const writes = chunk(byName, NAMES_PER_BATCH).map(async (batch) => {
+  const eventsByName = [...groupBy(events, ({ name }) => name)];
+  const writes = chunk(eventsByName, NAMES_PER_BATCH).map(async (batch) => {
     const names = batch.map(([name]) => name);
     const storedEvents = await readEvents(context, names);
-    const rows = batch.map(([name, newEvents], n) => [
+    const hashEntries = batch.map(([name, newEvents], n) => [
       name,
-      encode([...(storedEvents[n] ?? []), ...newEvents]),
+      encodeEvents([...(storedEvents[n] ?? []), ...newEvents]),
     ]);
-    const scores = batch.map(([name, newEvents]) => ({ score: newEvents.at(-1)?.at ?? 0, member: name }));
+    const scoredNames = batch.map(([name, newEvents]) => ({
+      score: newEvents.at(-1)?.at ?? 0,
+      member: name,
+    }));
     const pipeline = db.redis.pipeline();
-    pipeline.hset(keys.latest, Object.fromEntries(rows));
-    pipeline.zadd(keys.names, ...(scores as [(typeof scores)[number]]));
+    pipeline.hset(keys.latest, Object.fromEntries(hashEntries));
+    pipeline.zadd(keys.names, ...(scoredNames as [(typeof scoredNames)[number]]));
     for (const key of [keys.latest, keys.names]) pipeline.pexpire(key, keepMs);
     pipeline.zrange(keys.names, 0, -maxNames - 1);
     const evictedNames = (await awaitReply(pipeline.exec<unknown[]>())).at(-1) as string[];
@@ -40,18 +43,21 @@ export async function storeLatestEvents(
   await Promise.all(writes);
 }
 
-export async function readLatest(context: TenantContext, name: string): Promise<LockEventBody[]> {
+export async function readLatestEvents(context: TenantContext, name: string): Promise<LockEventBody[]> {
   const [events = []] = await readEvents(context, [name]);
   return [...events].reverse();
 }
 
 async function readEvents({ db: { redis }, keys }: TenantContext, names: readonly string[]) {
-  const values = (await awaitReply(redis.hmget(keys.latest, ...names))) as unknown as (string | null)[];
-  return values.map((text) => readStored<{ events: LockEventBody[] }>(text)?.events ?? []);
+  const encodedEvents = (await awaitReply(redis.hmget(keys.latest, ...names))) as unknown as (
+    | string
+    | null
+  )[];
+  return encodedEvents.map((text) => readStoredObject<{ events: LockEventBody[] }>(text)?.events ?? []);
 }
 
-function encode(events: readonly LockEventBody[]): string {
-  const byId = new Map(events.map((event) => [event.id, event]));
-  const sorted = [...byId.values()].sort((a, b) => (isAfter(a.id, b.id) ? 1 : -1));
-  return JSON.stringify({ events: sorted.slice(-MAX_EVENTS) });
+function encodeEvents(events: readonly LockEventBody[]): string {
+  const eventsById = new Map(events.map((event) => [event.id, event]));
+  const sortedEvents = [...eventsById.values()].sort((a, b) => (isIdAfter(a.id, b.id) ? 1 : -1));
+  return JSON.stringify({ events: sortedEvents.slice(-MAX_EVENTS_PER_LOCK) });
 }

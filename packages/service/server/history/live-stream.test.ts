@@ -5,17 +5,17 @@ import type { LockEventBody } from "../../protocol/index.ts";
 import { getService } from "../instance/service.ts";
 import type { ServiceEvent } from "../options/events.ts";
 import {
-  AS_OPERATOR,
   createReaderHeaders,
   type LockApp,
   lockApp,
+  OPERATOR_REQUEST_INIT,
   type TestOptions,
   testService,
   WAIT_OPTIONS,
 } from "../test-service.ts";
-import { createFilter } from "./entries.ts";
-import { Feed } from "./feed.ts";
-import { follow } from "./live-stream.ts";
+import { createEventFilter } from "./entries.ts";
+import { EventFeed } from "./feed.ts";
+import { followHistory } from "./live-stream.ts";
 
 const service = testService();
 
@@ -45,7 +45,7 @@ function listener(body: ReadableStream<Uint8Array>) {
 }
 
 async function listen({ app }: LockApp, query = "", headers: Record<string, string> = {}) {
-  const request = { headers: { ...AS_OPERATOR.headers, ...headers } };
+  const request = { headers: { ...OPERATOR_REQUEST_INIT.headers, ...headers } };
   const answer = await app.request(`/v1/events${query}`, request);
   expect(answer.status).toBe(200);
   expect(answer.headers.get("content-type")).toBe("text/event-stream");
@@ -105,7 +105,7 @@ test("the event stream sends a `gap` event if the history does not go back to La
     WAIT_OPTIONS,
   );
   await client.leave();
-  const headers = { ...AS_OPERATOR.headers, "last-event-id": "x" };
+  const headers = { ...OPERATOR_REQUEST_INIT.headers, "last-event-id": "x" };
   expect((await app.app.request("/v1/events", { headers })).status).toBe(422);
 });
 
@@ -136,19 +136,19 @@ test("GET /v1/events closes if the database subscription drops, and returns 503 
     status: 500,
     when: ({ path }) => path.startsWith("/subscribe"),
   });
-  expect((await app.app.request("/v1/events", AS_OPERATOR)).status).toBe(503);
+  expect((await app.app.request("/v1/events", OPERATOR_REQUEST_INIT)).status).toBe(503);
   service.gateway.faults.clear();
 });
 
 function followed(
   options: TestOptions,
-  timing: Parameters<typeof follow>[0]["timing"],
+  timing: Parameters<typeof followHistory>[0]["timing"],
   request?: Pick<Request, "signal">,
 ) {
-  return follow({
+  return followHistory({
     service: getService(options),
     key: `${options.namespace}:svc:events`,
-    wanted: createFilter({ id: "tester", via: "key", scopes: [], prefixes: [""] }, {}),
+    wanted: createEventFilter({ id: "tester", via: "key", scopes: [], prefixes: [""] }, {}),
     timing: timing ?? {},
     request,
   });
@@ -160,7 +160,13 @@ test("the event stream closes after maxReads with an ID to resume from, even if 
   const id = await service.gateway.command("XADD", key, "*", "e", JSON.stringify(queued("other")));
   await service.gateway.meter.reset();
   const timing = { keepAliveMs: 1, minReadIntervalMs: 1 };
-  const body = await follow({ service: getService(options), key, wanted: () => false, maxReads: 5, timing });
+  const body = await followHistory({
+    service: getService(options),
+    key,
+    wanted: () => false,
+    maxReads: 5,
+    timing,
+  });
   expect(await new Response(body).text()).toMatch(new RegExp(`\nid: ${id}\n\n$`));
   // Two extra requests subscribe and read the latest ID.
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(5 + 2);
@@ -262,7 +268,7 @@ test("if the client holding the shared subscription leaves, another takes over a
 
 test("a stalled feed listener does not subscribe twice, and its exit does not remove its replacement", async () => {
   const options = service.options();
-  const feed = new Feed(getService(options), `${options.namespace}:svc:events`);
+  const feed = new EventFeed(getService(options), `${options.namespace}:svc:events`);
   const [late, next] = [new AbortController(), new AbortController()];
   const wake = () => {};
   const listen = (follower: AbortController) => feed.listen(wake, follower.signal, () => follower.abort());

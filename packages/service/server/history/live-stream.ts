@@ -7,30 +7,30 @@ import type { Handler } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { unprocessable } from "../problem.ts";
+import { validationProblem } from "../problem.ts";
 import { sleepUnlessAborted } from "../timing.ts";
-import { createFilter, mayBeTrimmedAfter } from "./entries.ts";
+import { createEventFilter, mayBeTrimmedAfter } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
 
 /** Free-plan Workers can send only 50 subrequests. The stream ends before that, and the client resumes it. */
 const MAX_WORKER_READS = 36;
 
-export const events: Handler<"events"> = async (c, { query }) => {
+export const streamEvents: Handler<"events"> = async (c, { query }) => {
   const after = c.req.header("last-event-id") || undefined;
   if (after !== undefined && !/^\d{1,19}-\d{1,19}$/.test(after))
-    throw unprocessable([{ field: "Last-Event-ID", detail: "must be an event ID." }]);
+    throw validationProblem([{ field: "Last-Event-ID", detail: "must be an event ID." }]);
   const { service, keys, tenant, onEvent, db } = tenantContext(c);
   const maxReads = getRuntimeKey() === "workerd" ? MAX_WORKER_READS : undefined;
-  db.reserve(maxReads ?? 0);
-  const stream = await follow({
+  db.reserveRequests(maxReads ?? 0);
+  const stream = await followHistory({
     service,
     key: keys.events,
-    wanted: createFilter(c.get("principal"), query),
+    wanted: createEventFilter(c.get("principal"), query),
     after,
     maxReads,
-    timing: { lifetimeMs: Math.min(TIMING.lifetimeMs, msUntilExpiry(c.get("principal"))) },
+    timing: { lifetimeMs: Math.min(DEFAULT_TIMING.lifetimeMs, msUntilExpiry(c.get("principal"))) },
     request: c.req.raw,
-    onTrouble: (error) =>
+    onDatabaseError: (error) =>
       notify(onEvent, {
         type: "trouble",
         at: Date.now(),
@@ -56,11 +56,11 @@ export interface FollowOptions {
   readonly request?: Pick<Request, "signal"> | undefined;
   /** The stream ends after this many database reads. Default: unlimited. */
   readonly maxReads?: number | undefined;
-  readonly onTrouble?: ((error: unknown) => void) | undefined;
-  readonly timing?: Partial<Timing>;
+  readonly onDatabaseError?: ((error: unknown) => void) | undefined;
+  readonly timing?: Partial<StreamTiming>;
 }
 
-interface Timing {
+interface StreamTiming {
   /** Interval between keep-alives, which stop proxies from closing the connection. */
   readonly keepAliveMs: number;
   /** Minimum time between database reads. */
@@ -71,9 +71,14 @@ interface Timing {
   readonly lifetimeMs: number;
 }
 
-const TIMING: Timing = { keepAliveMs: 15_000, minReadIntervalMs: 250, unreadMs: 60_000, lifetimeMs: 600_000 };
+const DEFAULT_TIMING: StreamTiming = {
+  keepAliveMs: 15_000,
+  minReadIntervalMs: 250,
+  unreadMs: 60_000,
+  lifetimeMs: 600_000,
+};
 
-const POLL_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 const SUBSCRIBE_POLL_MS = 25;
 
 /**
@@ -83,26 +88,34 @@ const SUBSCRIBE_POLL_MS = 25;
  * New events are only read once the client has consumed the previous ones, so slow clients don't use extra memory. A
  * client that stops reading is eventually disconnected.
  */
-export async function follow(options: FollowOptions): Promise<ReadableStream<Uint8Array>> {
-  const { service, key, wanted, after, request, maxReads = Number.POSITIVE_INFINITY, onTrouble } = options;
-  const { keepAliveMs, minReadIntervalMs, unreadMs, lifetimeMs } = { ...TIMING, ...options.timing };
+export async function followHistory(options: FollowOptions): Promise<ReadableStream<Uint8Array>> {
+  const {
+    service,
+    key,
+    wanted: matchesFilter,
+    after,
+    request,
+    maxReads = Number.POSITIVE_INFINITY,
+    onDatabaseError,
+  } = options;
+  const { keepAliveMs, minReadIntervalMs, unreadMs, lifetimeMs } = { ...DEFAULT_TIMING, ...options.timing };
   const streamController = new AbortController();
   if (request) endOnDisconnect(request, streamController);
   const stopSignal = streamController.signal;
-  const end = () => streamController.abort();
-  let wakeUp = new AbortController();
-  const wake = () => wakeUp.abort();
+  const endStream = () => streamController.abort();
+  let wakeController = new AbortController();
+  const wake = () => wakeController.abort();
   const feed = joinFeed(service, key, wake, stopSignal);
 
   try {
-    while ((feed.last === undefined || !feed.hasListener) && !stopSignal.aborted)
+    while ((feed.lastId === undefined || !feed.hasListener) && !stopSignal.aborted)
       await (feed.hasListener
         ? sleepUnlessAborted(SUBSCRIBE_POLL_MS, stopSignal)
-        : feed.listen(wake, stopSignal, end));
-    const last = after ?? feed.last ?? "0-0";
+        : feed.listen(wake, stopSignal, endStream));
+    const startId = after ?? feed.lastId ?? "0-0";
     const hasGap =
       after !== undefined && !feed.covers(after) && (await mayBeTrimmedAfter(service, key, after));
-    const chunks = chunksAfter(last, `retry: 1000\n\n${hasGap ? "event: gap\ndata: {}\n\n" : ""}`);
+    const chunks = chunksAfter(startId, `retry: 1000\n\n${hasGap ? "event: gap\ndata: {}\n\n" : ""}`);
     const encoder = new TextEncoder();
     let unreadTimer: ReturnType<typeof setTimeout> | undefined;
     return new ReadableStream({
@@ -110,62 +123,62 @@ export async function follow(options: FollowOptions): Promise<ReadableStream<Uin
         clearTimeout(unreadTimer);
         // Close the stream normally on a database failure, since clients reconnect.
         const { value } = await chunks.next().catch((error: unknown) => {
-          onTrouble?.(error);
+          onDatabaseError?.(error);
           return { value: undefined };
         });
         if (value !== undefined) {
           controller.enqueue(encoder.encode(value));
-          unreadTimer = setTimeout(end, unreadMs);
+          unreadTimer = setTimeout(endStream, unreadMs);
         } else {
-          end();
+          endStream();
           controller.close();
         }
       },
       cancel() {
         clearTimeout(unreadTimer);
-        end();
+        endStream();
       },
     });
   } catch (error) {
-    end();
+    endStream();
     throw error;
   }
 
   async function* chunksAfter(id: string, preface: string): AsyncGenerator<string> {
     const endsAt = performance.now() + lifetimeMs;
     yield preface;
-    let last = id;
+    let lastId = id;
     let lastSentAt = performance.now();
-    let reads = 0;
-    while (!stopSignal.aborted && performance.now() < endsAt && reads < maxReads) {
-      if (!feed.hasListener) await feed.listen(wake, stopSignal, end);
+    let readCount = 0;
+    while (!stopSignal.aborted && performance.now() < endsAt && readCount < maxReads) {
+      if (!feed.hasListener) await feed.listen(wake, stopSignal, endStream);
       const checkedAt = performance.now();
-      const isDue = feed.isReadDue(last, keepAliveMs);
-      if (isDue) await feed.read();
-      const isBehind = !feed.covers(last);
-      reads += Number(isDue) + Number(isBehind);
-      const page = await feed.after(last);
-      const hasNew = page.last !== last;
-      last = page.last;
-      const text = page.entries.map((entry) => (wanted(entry.event) ? entry.text : "")).join("");
+      const isReadDue = feed.isReadDue(lastId, keepAliveMs);
+      if (isReadDue) await feed.read();
+      const isBehindFeed = !feed.covers(lastId);
+      readCount += Number(isReadDue) + Number(isBehindFeed);
+      const page = await feed.after(lastId);
+      const hasNewEvents = page.lastId !== lastId;
+      lastId = page.lastId;
+      const text = page.entries.map((entry) => (matchesFilter(entry.event) ? entry.text : "")).join("");
       if (text !== "" || performance.now() - lastSentAt >= keepAliveMs) {
         lastSentAt = performance.now();
         yield text || ":\n\n";
       }
-      if (isBehind) continue;
-      if (hasNew)
+      if (isBehindFeed) continue;
+      if (hasNewEvents)
         await sleepUnlessAborted(Math.max(0, checkedAt + minReadIntervalMs - performance.now()), stopSignal);
       else {
         // A wake-up that already arrived ends the pause immediately.
         await sleepUnlessAborted(
-          Math.min(POLL_MS, keepAliveMs),
-          AbortSignal.any([stopSignal, wakeUp.signal]),
+          Math.min(POLL_INTERVAL_MS, keepAliveMs),
+          AbortSignal.any([stopSignal, wakeController.signal]),
         );
-        wakeUp = new AbortController();
+        wakeController = new AbortController();
       }
     }
     // Send the last ID before closing. A client whose filter matched nothing would otherwise have no ID to resume from,
     // and would miss events while reconnecting.
-    if (!stopSignal.aborted) yield `id: ${last}\n\n`;
+    if (!stopSignal.aborted) yield `id: ${lastId}\n\n`;
   }
 }

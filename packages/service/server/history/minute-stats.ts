@@ -1,12 +1,12 @@
 import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
 import { groupBy } from "../arrays.ts";
 import type { Command } from "../instance/database.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 
 export const MINUTE_MS = 60_000;
 
-type Minute = OverviewBody["minutes"][number];
+type MinuteSummary = OverviewBody["minutes"][number];
 
 /** One minute's statistics, in a form that can be summed. */
 export interface MinuteStats {
@@ -19,29 +19,29 @@ export interface MinuteStats {
 
 const EMPTY_STATS: MinuteStats = { grants: 0, contended: 0, losses: 0, waits: [] };
 /** Beyond this many distinct wait times, the two closest are merged. */
-const MAX_WAITS = 32;
+const MAX_DISTINCT_WAITS = 32;
 
 export function statsByMinute(events: readonly LockEventBody[]): Map<number, MinuteStats> {
-  const minutes = groupBy(events, ({ at }) => Math.floor(at / MINUTE_MS) * MINUTE_MS);
-  return new Map([...minutes].map(([at, minuteEvents]) => [at, countEvents(minuteEvents)]));
+  const eventsByMinute = groupBy(events, ({ at }) => Math.floor(at / MINUTE_MS) * MINUTE_MS);
+  return new Map([...eventsByMinute].map(([at, minuteEvents]) => [at, countEvents(minuteEvents)]));
 }
 
 function countEvents(events: readonly LockEventBody[]): MinuteStats {
-  const count = (predicate: (event: LockEventBody) => boolean) => events.filter(predicate).length;
+  const countMatching = (predicate: (event: LockEventBody) => boolean) => events.filter(predicate).length;
   const grants = events.filter(({ type }) => type === "acquired");
   return {
     grants: grants.length,
-    contended: count(
+    contended: countMatching(
       ({ type, waitedMs = 0 }) => type === "timed-out" || (type === "acquired" && waitedMs > 0),
     ),
-    losses: count(({ type }) => type === "lost" || type === "expired"),
+    losses: countMatching(({ type }) => type === "lost" || type === "expired"),
     waits: mergeWaits(
       grants.flatMap(({ waitedMs }) => (waitedMs === undefined ? [] : [[waitedMs, 1] as const])),
     ),
   };
 }
 
-function sum(a: MinuteStats = EMPTY_STATS, b: MinuteStats = EMPTY_STATS): MinuteStats {
+function addStats(a: MinuteStats = EMPTY_STATS, b: MinuteStats = EMPTY_STATS): MinuteStats {
   return {
     grants: a.grants + b.grants,
     contended: a.contended + b.contended,
@@ -53,18 +53,18 @@ function sum(a: MinuteStats = EMPTY_STATS, b: MinuteStats = EMPTY_STATS): Minute
 function mergeWaits(waits: MinuteStats["waits"]): MinuteStats["waits"] {
   const countByMs = new Map<number, number>();
   for (const [ms, count] of waits) countByMs.set(ms, (countByMs.get(ms) ?? 0) + count);
-  const sorted = [...countByMs].sort(([a], [b]) => a - b);
-  while (sorted.length > MAX_WAITS) {
-    const gaps = sorted.slice(1).map(([ms], i) => (ms + 1) / ((sorted[i]?.[0] ?? 0) + 1));
-    const closestIndex = gaps.indexOf(Math.min(...gaps));
-    const [[, shorterCount] = [0, 0]] = sorted.splice(closestIndex, 1);
-    const longerWait = sorted[closestIndex];
+  const sortedWaits = [...countByMs].sort(([a], [b]) => a - b);
+  while (sortedWaits.length > MAX_DISTINCT_WAITS) {
+    const gapRatios = sortedWaits.slice(1).map(([ms], i) => (ms + 1) / ((sortedWaits[i]?.[0] ?? 0) + 1));
+    const closestIndex = gapRatios.indexOf(Math.min(...gapRatios));
+    const [[, shorterCount] = [0, 0]] = sortedWaits.splice(closestIndex, 1);
+    const longerWait = sortedWaits[closestIndex];
     if (longerWait) longerWait[1] += shorterCount;
   }
-  return sorted;
+  return sortedWaits;
 }
 
-export function summarizeMinute(at: number, { waits, ...counts }: MinuteStats = EMPTY_STATS): Minute {
+export function summarizeMinute(at: number, { waits, ...counts }: MinuteStats = EMPTY_STATS): MinuteSummary {
   const totalCount = waits.reduce((total, [, count]) => total + count, 0);
   return {
     at,
@@ -90,21 +90,22 @@ function waitAtRank(waits: MinuteStats["waits"], targetRank: number): number {
 
 export const DAY_MS = 86_400_000;
 /** A 24-hour overview spans two days. */
-const TTL_MS = 2 * DAY_MS;
+const STATS_TTL_MS = 2 * DAY_MS;
 
 export async function readMinuteStats(
   { db: { redis }, keys }: TenantContext,
-  minutes: readonly number[],
+  minuteStarts: readonly number[],
 ): Promise<Map<number, MinuteStats>> {
-  if (minutes.length === 0) return new Map();
-  const days = groupBy(minutes, toDay);
+  if (minuteStarts.length === 0) return new Map();
+  const minutesByDay = groupBy(minuteStarts, toDay);
   const pipeline = redis.pipeline();
-  for (const [day, dayMinutes] of days) pipeline.hmget(`${keys.minutes}:${day}`, ...dayMinutes.map(String));
-  const values = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
+  for (const [day, dayMinutes] of minutesByDay)
+    pipeline.hmget(`${keys.minutes}:${day}`, ...dayMinutes.map(String));
+  const encodedStats = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
   return new Map(
-    [...days.values()].flat().flatMap((at, i) => {
-      const stored = readStored<MinuteStats>(values[i]);
-      return stored ? [[at, stored as MinuteStats]] : [];
+    [...minutesByDay.values()].flat().flatMap((at, i) => {
+      const storedStats = readStoredObject<MinuteStats>(encodedStats[i]);
+      return storedStats ? [[at, storedStats as MinuteStats]] : [];
     }),
   );
 }
@@ -113,13 +114,13 @@ export async function minuteStatsCommands(
   context: TenantContext,
   events: readonly LockEventBody[],
 ): Promise<Command[]> {
-  const oldest = Date.now() - DAY_MS - MINUTE_MS;
-  const newStats = new Map([...statsByMinute(events)].filter(([at]) => at > oldest));
+  const cutoffAt = Date.now() - DAY_MS - MINUTE_MS;
+  const newStats = new Map([...statsByMinute(events)].filter(([at]) => at > cutoffAt));
   const storedStats = await readMinuteStats(context, [...newStats.keys()]);
-  const serializeMinute = (at: number) => JSON.stringify(sum(storedStats.get(at), newStats.get(at)));
+  const serializeMinute = (at: number) => JSON.stringify(addStats(storedStats.get(at), newStats.get(at)));
   return [...groupBy([...newStats.keys()], toDay)].flatMap(([day, dayMinutes]) => [
     ["HSET", `${context.keys.minutes}:${day}`, ...dayMinutes.flatMap((at) => [at, serializeMinute(at)])],
-    ["PEXPIRE", `${context.keys.minutes}:${day}`, TTL_MS],
+    ["PEXPIRE", `${context.keys.minutes}:${day}`, STATS_TTL_MS],
   ]);
 }
 

@@ -19,10 +19,10 @@ export function indexCommands(
   { keys }: TenantContext,
   events: readonly LockEventBody[],
   processedCount: number,
-  { events: max, keepMs }: { readonly events: number; readonly keepMs: number },
+  { events: maxEvents, keepMs }: { readonly events: number; readonly keepMs: number },
 ): Command[] {
   if (events.length === 0) return [];
-  const setNumber = toSetNumber(processedCount, max);
+  const setNumber = toSetNumber(processedCount, maxEvents);
   const key = `${keys.index}:${setNumber}`;
   return [
     ["ZADD", key, ...events.flatMap(({ name, id }) => [0, `${encodeName(name)} ${padId(id)}`])],
@@ -31,8 +31,8 @@ export function indexCommands(
   ];
 }
 
-function toSetNumber(processedCount: number, max: number): number {
-  return Math.floor(processedCount / Math.max(MIN_EVENTS_PER_SET, Math.ceil(max / (SET_COUNT - 2))));
+function toSetNumber(processedCount: number, maxEvents: number): number {
+  return Math.floor(processedCount / Math.max(MIN_EVENTS_PER_SET, Math.ceil(maxEvents / (SET_COUNT - 2))));
 }
 
 export interface IndexQuery {
@@ -41,29 +41,34 @@ export interface IndexQuery {
 }
 
 /** Returns IDs newest first. */
-export async function indexedIds(
+export async function findIndexedIds(
   { db: { redis }, keys }: TenantContext,
   { names, prefixes }: IndexQuery,
-  end: string,
-  { read, events: max }: { readonly read: number; readonly events: number },
+  beforeId: string,
+  { read, events: maxEvents }: { readonly read: number; readonly events: number },
   limit: number,
 ): Promise<string[]> {
   const ranges = [
-    ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${padId(end)}`, limit] as const),
+    ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${padId(beforeId)}`, limit] as const),
     ...prefixes
       .map(encodeName)
       .map((prefix) => [`[${prefix}`, `(${prefix}${MAX_CODE_POINT}`, MAX_MATCHES_PER_PREFIX] as const),
   ];
   if (ranges.length === 0) return [];
-  const lastSetNumber = toSetNumber(read, max);
+  const lastSetNumber = toSetNumber(read, maxEvents);
   const pipeline = redis.pipeline();
   for (let setNumber = lastSetNumber; setNumber > lastSetNumber - SET_COUNT && setNumber >= 0; setNumber--)
-    for (const [from, to, count] of ranges)
-      pipeline.zrange(`${keys.index}:${setNumber}`, to, from, { byLex: true, rev: true, offset: 0, count });
-  const found = (await awaitReply(pipeline.exec<string[][]>())).flat();
+    for (const [rangeStart, rangeEnd, count] of ranges)
+      pipeline.zrange(`${keys.index}:${setNumber}`, rangeEnd, rangeStart, {
+        byLex: true,
+        rev: true,
+        offset: 0,
+        count,
+      });
+  const matchedMembers = (await awaitReply(pipeline.exec<string[][]>())).flat();
   // Ranges overlap if one prefix starts with another.
-  const ids = new Set(found.map((member) => member.slice(member.lastIndexOf(" ") + 1)));
-  const earlierIds = [...ids].filter((id) => id < padId(end));
+  const ids = new Set(matchedMembers.map((member) => member.slice(member.lastIndexOf(" ") + 1)));
+  const earlierIds = [...ids].filter((id) => id < padId(beforeId));
   return earlierIds.sort().reverse().slice(0, limit).map(unpadId);
 }
 

@@ -18,7 +18,7 @@ if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end
 for _, command in ipairs(cjson.decode(ARGV[2])) do redis.call(unpack(command)) end
 return 1`;
 
-export interface Position {
+export interface HistoryPosition {
   readonly at: string;
   /** Events before this time were dropped unprocessed; 0 if there were none. */
   readonly since: number;
@@ -29,13 +29,13 @@ export interface Position {
   readonly early: readonly Ended[];
 }
 
-export async function readPosition({ db: { redis }, keys }: TenantContext): Promise<Position> {
-  return parsePosition(await awaitReply(redis.hmget(keys.reader, ...FIELDS) as Promise<unknown>));
+export async function readPosition({ db: { redis }, keys }: TenantContext): Promise<HistoryPosition> {
+  return parsePosition(await awaitReply(redis.hmget(keys.reader, ...POSITION_FIELDS) as Promise<unknown>));
 }
 
-const FIELDS = ["at", "since", "read", "first", "early"] as const;
+const POSITION_FIELDS = ["at", "since", "read", "first", "early"] as const;
 
-function parsePosition(reply: unknown): Position {
+function parsePosition(reply: unknown): HistoryPosition {
   const [at, since, read, first, early] = reply as (string | null)[];
   return {
     at: at ?? "0-0",
@@ -53,11 +53,11 @@ function parsePosition(reply: unknown): Position {
 export async function readPositionAndDueLocks(
   { db: { redis }, keys }: TenantContext,
   expiredBefore: number,
-  max: number,
+  maxLocks: number,
 ) {
   const pipeline = redis.pipeline();
-  pipeline.hmget(keys.reader, ...FIELDS);
-  pipeline.zrange(keys.due, 0, max - 1, { withScores: true });
+  pipeline.hmget(keys.reader, ...POSITION_FIELDS);
+  pipeline.zrange(keys.due, 0, maxLocks - 1, { withScores: true });
   const [position, namesAndScores] = await awaitReply(pipeline.exec<[unknown, string[]]>());
   const expiries = chunk(namesAndScores, 2).map(([name, at]) => ({ name: String(name), at: Number(at) }));
   return {
@@ -70,12 +70,12 @@ export async function readPositionAndDueLocks(
 /** Returns false if another instance got there first; the caller must then discard the step's results. */
 export async function storeStep(
   { db: { redis }, keys }: TenantContext,
-  from: Position,
-  to: Position,
+  startPosition: HistoryPosition,
+  nextPosition: HistoryPosition,
   keepMs: number,
   resultCommands: readonly Command[],
 ): Promise<boolean> {
-  const { firstAt: first, early, ...otherFields } = to;
+  const { firstAt: first, early, ...otherFields } = nextPosition;
   const fields = { ...otherFields, first, early: JSON.stringify(early) };
   const commands: Command[] = [
     ...resultCommands,
@@ -83,7 +83,7 @@ export async function storeStep(
     ["PEXPIRE", keys.reader, keepMs],
   ];
   const scriptKeys = [...new Set([keys.reader, ...commands.map(([, key]) => String(key))])];
-  const args = [from.at, JSON.stringify(commands.map((command) => command.map(String)))];
+  const args = [startPosition.at, JSON.stringify(commands.map((command) => command.map(String)))];
   return Number(await awaitReply(redis.eval(STORE_STEP_SCRIPT, scriptKeys, args))) === 1;
 }
 

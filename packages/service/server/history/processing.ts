@@ -6,12 +6,12 @@ import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { eventsAfter, mayBeTrimmedAfter } from "./entries.ts";
-import { findExpired, GRACE_MS, MAX_LOCKS_PER_STEP } from "./expiries.ts";
+import { EXPIRY_GRACE_MS, findExpiredLeases, MAX_LOCKS_PER_STEP } from "./expiries.ts";
 import { applyEventsToHolds, findUnmatchedEnds, holdUpdateCommands, readHolds } from "./held-leases.ts";
 import { storeLatestEvents } from "./latest-events.ts";
 import { minuteStatsCommands } from "./minute-stats.ts";
 import { indexCommands } from "./name-index.ts";
-import { type Position, readPositionAndDueLocks, storeStep } from "./position.ts";
+import { type HistoryPosition, readPositionAndDueLocks, storeStep } from "./position.ts";
 import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-reads.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
@@ -23,7 +23,7 @@ const REQUESTS_PER_STEP = 19;
 const PROCESS_INTERVAL_MS = 15_000;
 
 /** Returns whether more events remain. After a failure, the next call resumes processing. */
-async function processSteps(context: TenantContext, steps: number): Promise<boolean> {
+async function processSteps(context: TenantContext, maxSteps: number): Promise<boolean> {
   if (!context.service.options.hasHistory) return false;
   const deadline = Date.now() + MAX_PROCESSING_MS;
   const events: LockEventBody[] = [];
@@ -31,13 +31,13 @@ async function processSteps(context: TenantContext, steps: number): Promise<bool
   try {
     for (
       let i = 0;
-      hasMore && i < steps && Date.now() < deadline && context.db.hasRequestBudget(REQUESTS_PER_STEP);
+      hasMore && i < maxSteps && Date.now() < deadline && context.db.hasRequestBudget(REQUESTS_PER_STEP);
       i++
     ) {
       const step = await processStep(context);
       if (step.expired.length > 0) await writeEvents(context, step.expired);
       events.push(...step.events);
-      hasMore = step.more;
+      hasMore = step.hasMore;
     }
   } finally {
     await storeLatestEvents(context, events).catch(() => {});
@@ -49,23 +49,23 @@ async function processSteps(context: TenantContext, steps: number): Promise<bool
 export async function processHistory(context: TenantContext): Promise<boolean> {
   const hasMore = await processSteps(context, Number.POSITIVE_INFINITY);
   // Reset the timer so the next request continues processing. Otherwise processing could fall behind a busy history.
-  if (hasMore) lastChecks(context.service).set(context.tenant ?? "", 0);
+  if (hasMore) getLastCheckTimes(context.service).set(context.tenant ?? "", 0);
   return hasMore;
 }
 
 /** Briefly processes new events before the history is shown. Failures are ignored. */
-export async function catchUp(context: TenantContext): Promise<void> {
+export async function catchUpOnHistory(context: TenantContext): Promise<void> {
   const hasMore = await processSteps(context, MAX_BLOCKING_STEPS).catch(() => false);
   if (hasMore) context.waitUntil(processHistory(context));
 }
 
-const lastChecks = /* @__PURE__ */ mapPerService<number>(1000);
+const getLastCheckTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
 export function processHistoryIfDue(c: ServiceContext): void {
   const context = tenantContext(c);
   if (!c.var.onlyRenews) recordActivity(context);
   else if (isHistoryIdle(context)) return;
-  const lastCheckByTenant = lastChecks(context.service);
+  const lastCheckByTenant = getLastCheckTimes(context.service);
   const tenant = context.tenant ?? "";
   const lastCheckAt = lastCheckByTenant.get(tenant);
   const now = Date.now();
@@ -77,54 +77,54 @@ export function processHistoryIfDue(c: ServiceContext): void {
 
 const EVENTS_PER_STEP = 1000;
 
-interface Step {
+interface StepResult {
   readonly events: readonly LockEventBody[];
   readonly expired: readonly NewEvent[];
-  readonly more: boolean;
+  readonly hasMore: boolean;
 }
 
-const EMPTY_STEP: Step = { events: [], expired: [], more: false };
+const EMPTY_STEP: StepResult = { events: [], expired: [], hasMore: false };
 
 /** The caller must record the returned `expired` events. */
-async function processStep(context: TenantContext): Promise<Step> {
+async function processStep(context: TenantContext): Promise<StepResult> {
   const { service, db, keys } = context;
-  const limits = service.options.history;
+  const historyLimits = service.options.history;
   const at = Date.now();
-  const expiredBefore = at - GRACE_MS;
+  const expiredBefore = at - EXPIRY_GRACE_MS;
   const { position, due, nextDueAt } = await readPositionAndDueLocks(
     context,
     expiredBefore,
     MAX_LOCKS_PER_STEP,
   );
-  const step = await eventsAfter(db, keys.events, position.at, EVENTS_PER_STEP);
-  const { events, last, full } = step;
-  const byName = groupBy(events, ({ name }) => name);
-  const holdsBefore = await readHolds(context, [...new Set([...due, ...byName.keys()])]);
-  const hasSeenAll = last === position.at && due.length < MAX_LOCKS_PER_STEP;
-  if (hasSeenAll && saveIdleSnapshot(context, { at, due: holdsBefore, nextDueAt })) return EMPTY_STEP;
+  const eventPage = await eventsAfter(db, keys.events, position.at, EVENTS_PER_STEP);
+  const { events, lastId, full } = eventPage;
+  const eventsByName = groupBy(events, ({ name }) => name);
+  const holdsBefore = await readHolds(context, [...new Set([...due, ...eventsByName.keys()])]);
+  const isCaughtUp = lastId === position.at && due.length < MAX_LOCKS_PER_STEP;
+  if (isCaughtUp && saveIdleSnapshot(context, { at, due: holdsBefore, nextDueAt })) return EMPTY_STEP;
 
-  const endByHolder = new Map(position.early.map((end) => [end.holder, end]));
+  const endByHolder = new Map(position.early.map((leaseEnd) => [leaseEnd.holder, leaseEnd]));
   const holdsAfter = [...holdsBefore].map(
-    ([name, holds]) => [name, applyEventsToHolds(holds, byName.get(name) ?? [], endByHolder)] as const,
+    ([name, holds]) => [name, applyEventsToHolds(holds, eventsByName.get(name) ?? [], endByHolder)] as const,
   );
   // If the page was full, don't mark any lease as expired. The event that ended the lease may be on a later page.
-  const expiryResult = await findExpired(context, new Map(holdsAfter), full ? 0 : expiredBefore);
+  const expiryResult = await findExpiredLeases(context, new Map(holdsAfter), full ? 0 : expiredBefore);
   const nextPosition = {
-    at: last,
+    at: lastId,
     read: position.read + events.length,
     early: findUnmatchedEnds(endByHolder),
-    ...(await computeCompleteSince(context, position, step, limits.events)),
+    ...(await computeCompleteSince(context, position, eventPage, historyLimits.events)),
   };
-  const stored = await storeStep(context, position, nextPosition, limits.keepMs, [
-    ...holdUpdateCommands(context, holdsBefore, expiryResult.holds, limits.keepMs),
+  const wasStored = await storeStep(context, position, nextPosition, historyLimits.keepMs, [
+    ...holdUpdateCommands(context, holdsBefore, expiryResult.holds, historyLimits.keepMs),
     ...(await minuteStatsCommands(context, events)),
-    ...indexCommands(context, events, position.read, limits),
+    ...indexCommands(context, events, position.read, historyLimits),
   ]);
-  if (!stored) return EMPTY_STEP;
+  if (!wasStored) return EMPTY_STEP;
   return {
     events,
     expired: expiryResult.expired,
-    more: full || expiryResult.more || due.length === MAX_LOCKS_PER_STEP,
+    hasMore: full || expiryResult.hasMore || due.length === MAX_LOCKS_PER_STEP,
   };
 }
 
@@ -134,17 +134,17 @@ async function processStep(context: TenantContext): Promise<Step> {
  */
 async function computeCompleteSince(
   { db, keys }: TenantContext,
-  { at, since, read, firstAt }: Position,
+  { at, since, read, firstAt }: HistoryPosition,
   { events, full }: Awaited<ReturnType<typeof eventsAfter>>,
-  max: number,
-): Promise<Pick<Position, "since" | "firstAt">> {
-  const [first] = events;
-  const isFirstTime = read === 0 || firstAt > 0;
-  if (isFirstTime) {
-    const firstEventAt = firstAt || (first?.at ?? 0);
+  maxEvents: number,
+): Promise<Pick<HistoryPosition, "since" | "firstAt">> {
+  const [firstEvent] = events;
+  const isFirstPass = read === 0 || firstAt > 0;
+  if (isFirstPass) {
+    const firstEventAt = firstAt || (firstEvent?.at ?? 0);
     if (full) return { since, firstAt: firstEventAt };
-    return { since: read + events.length >= max ? firstEventAt : since, firstAt: 0 };
+    return { since: read + events.length >= maxEvents ? firstEventAt : since, firstAt: 0 };
   }
-  const wasTrimmed = full && first !== undefined && (await mayBeTrimmedAfter(db, keys.events, at));
-  return { since: wasTrimmed ? first.at : since, firstAt };
+  const wasTrimmed = full && firstEvent !== undefined && (await mayBeTrimmedAfter(db, keys.events, at));
+  return { since: wasTrimmed ? firstEvent.at : since, firstAt };
 }

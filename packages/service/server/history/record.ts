@@ -19,7 +19,7 @@ const MAX_CLOCK_SKEW_MS = 1000;
 const MAX_HOLD_MS = 30 * 86_400_000;
 
 /** Records events in the background and never throws. Skips retried acquires, which return their original lease. */
-export function record(c: ServiceContext, inputs: EventInput | readonly EventInput[]): void {
+export function recordEvents(c: ServiceContext, inputs: EventInput | readonly EventInput[]): void {
   const { options, service } = c.var;
   if (options.onEvent === undefined && !service.options.hasHistory) return;
   const now = Date.now();

@@ -1,7 +1,7 @@
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import type { Hold, Holds } from "./held-leases.ts";
+import type { HoldsByHolder, LeaseHold } from "./held-leases.ts";
 import { DAY_MS } from "./minute-stats.ts";
 
 // Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, so it
@@ -14,7 +14,7 @@ interface Renewal {
   readonly expiresAt: number;
 }
 
-const STORE_EVERY_MS = 30_000;
+const STORE_INTERVAL_MS = 30_000;
 /** How long a stored renewal outlives its lease, capped at the history's retention. */
 const RETENTION_MS = DAY_MS;
 
@@ -24,29 +24,29 @@ const localRenewals = /* @__PURE__ */ mapPerService<Renewal & { readonly storedA
 export function rememberRenewal(
   context: TenantContext,
   name: string,
-  holder: string,
+  holderHash: string,
   remainingMs: number,
 ): boolean {
   const { service, db, waitUntil } = context;
-  const key = toKey(context, name, holder);
+  const key = renewalKey(context, name, holderHash);
   const at = Date.now();
   const renewal: Renewal = { at, expiresAt: Math.floor(at + remainingMs) };
-  const previous = localRenewals(service).get(key);
+  const previousRenewal = localRenewals(service).get(key);
   // The first renewal only starts the timer, so short leases and short-lived instances cost nothing extra.
-  const { storedAt = at } = previous ?? {};
-  const shouldStore = at - storedAt >= STORE_EVERY_MS;
+  const { storedAt = at } = previousRenewal ?? {};
+  const shouldStore = at - storedAt >= STORE_INTERVAL_MS;
   localRenewals(service).set(key, { ...renewal, storedAt: shouldStore ? at : storedAt });
-  const px = Math.ceil(remainingMs) + Math.min(RETENTION_MS, service.options.history.keepMs);
-  if (shouldStore) waitUntil(db.redis.set(key, JSON.stringify(renewal), { px }));
-  return previous !== undefined;
+  const ttlMs = Math.ceil(remainingMs) + Math.min(RETENTION_MS, service.options.history.keepMs);
+  if (shouldStore) waitUntil(db.redis.set(key, JSON.stringify(renewal), { px: ttlMs }));
+  return previousRenewal !== undefined;
 }
 
-export function withLocalRenewals(context: TenantContext, name: string, holds: Holds): Holds {
+export function withLocalRenewals(context: TenantContext, name: string, holds: HoldsByHolder): HoldsByHolder {
   const renewals = localRenewals(context.service);
   return new Map(
-    [...holds].map(([holder, hold]) => [
-      holder,
-      applyRenewal(hold, renewals.get(toKey(context, name, holder))),
+    [...holds].map(([holderHash, hold]) => [
+      holderHash,
+      applyRenewal(hold, renewals.get(renewalKey(context, name, holderHash))),
     ]),
   );
 }
@@ -54,20 +54,20 @@ export function withLocalRenewals(context: TenantContext, name: string, holds: H
 export async function withStoredRenewal(
   context: TenantContext,
   name: string,
-  holder: string,
-  hold: Hold,
-): Promise<Hold> {
-  const text = await awaitReply(context.db.redis.get<string>(toKey(context, name, holder)));
-  return applyRenewal(hold, readStored<Renewal>(text));
+  holderHash: string,
+  hold: LeaseHold,
+): Promise<LeaseHold> {
+  const renewalJson = await awaitReply(context.db.redis.get<string>(renewalKey(context, name, holderHash)));
+  return applyRenewal(hold, readStoredObject<Renewal>(renewalJson));
 }
 
-function applyRenewal(hold: Hold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): Hold {
+function applyRenewal(hold: LeaseHold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): LeaseHold {
   // Ignore a renewal from before this lease was granted, because it belongs to an earlier lease of the same attempt.
   // The fencing token is the grant time in microseconds.
   const isOfThisLease = at * 1000 >= (hold.fence ?? 0);
   return isOfThisLease && expiresAt > hold.expiresAt ? { ...hold, expiresAt } : hold;
 }
 
-function toKey({ keys }: TenantContext, name: string, holder: string): string {
-  return `${keys.renewals}:${holder}:${name}`;
+function renewalKey({ keys }: TenantContext, name: string, holderHash: string): string {
+  return `${keys.renewals}:${holderHash}:${name}`;
 }

@@ -1,7 +1,7 @@
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { GRACE_MS } from "./expiries.ts";
-import type { Holds } from "./held-leases.ts";
+import { EXPIRY_GRACE_MS } from "./expiries.ts";
+import type { HoldsByHolder } from "./held-leases.ts";
 import { withLocalRenewals } from "./renewals.ts";
 
 // A lease can be renewed for hours without adding history events, such as while someone edits a document. The instance
@@ -12,7 +12,7 @@ import { withLocalRenewals } from "./renewals.ts";
 export interface IdleSnapshot {
   readonly at: number;
   /** Leases on the locks whose stored expiration had passed. */
-  readonly due: ReadonlyMap<string, Holds>;
+  readonly due: ReadonlyMap<string, HoldsByHolder>;
   /** Earliest expiration among the other locks. */
   readonly nextDueAt: number;
 }
@@ -45,28 +45,29 @@ export function recordActivity({ service, tenant = "" }: TenantContext): void {
 /**
  * Whether this instance knows that the history has nothing to process.
  *
- * @param since - A saved `IdleSnapshot` is ignored if it was taken before this time.
+ * @param minSnapshotAt - A saved `IdleSnapshot` is ignored if it was taken before this time.
  */
-export function isHistoryIdle(context: TenantContext, since = 0): boolean {
+export function isHistoryIdle(context: TenantContext, minSnapshotAt = 0): boolean {
   const { service, tenant = "" } = context;
   const snapshot = idleSnapshots(service).get(tenant);
   const now = Date.now();
-  // A request's events are written after its response. A reading taken less than `GRACE_MS` after the request may have
+  // A request's events are written after its response. A reading taken less than `EXPIRY_GRACE_MS` after the request may have
   // missed them.
-  const writtenAt = (lastActivityTimes(service).get(tenant) ?? 0) + GRACE_MS;
-  if (snapshot === undefined || snapshot.at < Math.max(since, writtenAt)) return false;
-  if (Math.abs(now - snapshot.at) >= SNAPSHOT_TTL_MS || snapshot.nextDueAt <= now - GRACE_MS) return false;
+  const eventsWrittenBy = (lastActivityTimes(service).get(tenant) ?? 0) + EXPIRY_GRACE_MS;
+  if (snapshot === undefined || snapshot.at < Math.max(minSnapshotAt, eventsWrittenBy)) return false;
+  if (Math.abs(now - snapshot.at) >= SNAPSHOT_TTL_MS || snapshot.nextDueAt <= now - EXPIRY_GRACE_MS)
+    return false;
   return areAllRenewed(context, snapshot);
 }
 
 function areAllRenewed(context: TenantContext, { due }: IdleSnapshot): boolean {
   const now = Date.now();
   const maxLagMs = Math.min(MAX_EXPIRY_LAG_MS, context.service.options.history.keepMs / 100);
-  const allExpireAfter = (holds: Holds, time: number) =>
+  const allExpireAfter = (holds: HoldsByHolder, time: number) =>
     [...holds.values()].every((hold) => hold.expiresAt > time);
   return [...due].every(
-    ([name, stored]) =>
-      allExpireAfter(stored, now - maxLagMs) &&
-      allExpireAfter(withLocalRenewals(context, name, stored), now - GRACE_MS),
+    ([name, storedHolds]) =>
+      allExpireAfter(storedHolds, now - maxLagMs) &&
+      allExpireAfter(withLocalRenewals(context, name, storedHolds), now - EXPIRY_GRACE_MS),
   );
 }

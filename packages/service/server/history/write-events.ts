@@ -23,10 +23,10 @@ export async function writeEvents(
   for (const event of events)
     notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
   if (events.length === 0 || !context.service.options.hasHistory) return;
-  await (together ? writeBatched : write)(context, events);
+  await (together ? writeBatched : writeImmediately)(context, events);
 }
 
-async function write(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+async function writeImmediately(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
@@ -50,14 +50,14 @@ async function withoutDuplicateLosses(
     ({ type, holder }) => holder !== undefined && (type === "expired" || type === "lost"),
   );
   if (losses.length === 0 || !service.options.hasHistory) return events;
-  const { losses: prefix } = context.keys;
+  const { losses: keyPrefix } = context.keys;
   const pipeline = context.db.redis.pipeline();
   for (const { holder, name } of losses)
-    pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_MS });
+    pipeline.set(`${keyPrefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_MS });
   // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
   const replies = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
-  const duplicates = new Set(losses.filter((_, i) => replies[i] === null));
-  return events.filter((event) => !duplicates.has(event));
+  const duplicateLosses = new Set(losses.filter((_, i) => replies[i] === null));
+  return events.filter((event) => !duplicateLosses.has(event));
 }
 
 interface WriteBuffer {
@@ -66,13 +66,13 @@ interface WriteBuffer {
   writingSince: number;
 }
 
-const PAUSE_MS = 50;
+const BATCH_DELAY_MS = 50;
 const MAX_BATCH_SIZE = 200;
 /** Maximum events buffered while the database is unavailable. The oldest are dropped first. */
 const MAX_BUFFERED_EVENTS = 10_000;
 /** Maximum writes one request makes on behalf of others. Edge runtimes limit its subrequests and duration. */
-const WRITES_PER_TURN = 20;
-const MAX_TURN_MS = 5000;
+const MAX_WRITES_PER_REQUEST = 20;
+const MAX_WRITE_LOOP_MS = 5000;
 /** A writer that takes longer is presumed terminated by its runtime. */
 const MAX_WRITE_MS = 15_000;
 
@@ -95,15 +95,17 @@ async function writeBatched(context: TenantContext, events: readonly NewEvent[])
 
   for (
     let i = 0;
-    i < WRITES_PER_TURN && buffer.events.length > 0 && Date.now() - startedAt < MAX_TURN_MS;
+    i < MAX_WRITES_PER_REQUEST && buffer.events.length > 0 && Date.now() - startedAt < MAX_WRITE_LOOP_MS;
     i++
   ) {
     buffer.writingSince = Date.now();
-    await write(context, buffer.events.splice(0, MAX_BATCH_SIZE));
+    await writeImmediately(context, buffer.events.splice(0, MAX_BATCH_SIZE));
     if (buffer.events.length > 0 && buffer.events.length < MAX_BATCH_SIZE)
-      await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      await new Promise((resolve) => setTimeout(resolve, BATCH_DELAY_MS));
   }
   buffer.writingSince = 0;
   // Write all remaining events at once. Otherwise they'd wait for the next request, which may not come soon.
-  await Promise.all(chunk(buffer.events.splice(0), MAX_BATCH_SIZE).map((batch) => write(context, batch)));
+  await Promise.all(
+    chunk(buffer.events.splice(0), MAX_BATCH_SIZE).map((batch) => writeImmediately(context, batch)),
+  );
 }

@@ -14,18 +14,18 @@ const MAX_REQUESTS = 40;
 /** Limits request and reply size. */
 const MAX_ARGUMENTS = 20_000;
 /** Maximum time that commands wait for the previous batch's reply. */
-const MAX_WAIT_MS = 1000;
+const MAX_FLUSH_DELAY_MS = 1000;
 
 /**
  * Batches the database commands of one incoming request, for lists, metrics, history, and alerts. Commands issued
  * together are sent in one round trip, so reading 1,000 tenants takes about as many round trips as reading one.
  */
-export class Batch {
+export class CommandBatch {
   readonly redis: RedisClient;
   readonly store: Store;
   /** The databases that store locks: the quorum nodes, or the single database. */
   readonly lockStores: readonly Store[];
-  #requests = 0;
+  #requestCount = 0;
 
   constructor({ redis, nodes }: Service) {
     const send = this.#createBatchedSend(redis);
@@ -37,39 +37,39 @@ export class Batch {
   }
 
   /** Resumable work checks this before each step. */
-  hasRequestBudget(count: number): boolean {
-    return this.#requests + count <= MAX_REQUESTS;
+  hasRequestBudget(requestCount: number): boolean {
+    return this.#requestCount + requestCount <= MAX_REQUESTS;
   }
 
   /** Counts requests sent outside this batch. */
-  reserve(count: number): void {
-    this.#requests += count;
+  reserveRequests(requestCount: number): void {
+    this.#requestCount += requestCount;
   }
 
   /**
    * Collects commands and sends them together on the next event loop turn. If earlier commands are still in flight, it
-   * keeps collecting until their reply arrives, for up to `MAX_WAIT_MS`.
+   * keeps collecting until their reply arrives, for up to `MAX_FLUSH_DELAY_MS`.
    */
-  #createBatchedSend(client: RedisClient): Send {
-    let pending: PendingSend[] = [];
-    let previous: Promise<unknown> = Promise.resolve();
+  #createBatchedSend(client: RedisClient): SendCommands {
+    let pendingSends: PendingSend[] = [];
+    let previousFlush: Promise<unknown> = Promise.resolve();
     const flush = async () => {
-      await raceTimeout(systemClock, MAX_WAIT_MS, previous, undefined);
+      await raceTimeout(systemClock, MAX_FLUSH_DELAY_MS, previousFlush, undefined);
       await new Promise((resolve) => setTimeout(resolve, 0));
-      const groups = groupBySize(pending);
-      pending = [];
-      this.#requests += groups.length;
-      previous = Promise.all(groups.map((group) => sendGroup(client, group)));
+      const groups = groupBySize(pendingSends);
+      pendingSends = [];
+      this.#requestCount += groups.length;
+      previousFlush = Promise.all(groups.map((group) => sendGroup(client, group)));
     };
     return (commands) =>
       new Promise((resolve, reject) => {
-        pending.push({ commands, resolve, reject });
-        if (pending.length === 1) void flush();
+        pendingSends.push({ commands, resolve, reject });
+        if (pendingSends.length === 1) void flush();
       });
   }
 }
 
-type Send = (commands: readonly Command[]) => Promise<CommandReply[]>;
+type SendCommands = (commands: readonly Command[]) => Promise<CommandReply[]>;
 
 interface PendingSend {
   readonly commands: readonly Command[];
@@ -77,17 +77,17 @@ interface PendingSend {
   reject(error: unknown): void;
 }
 
-function groupBySize(pending: readonly PendingSend[]): PendingSend[][] {
+function groupBySize(pendingSends: readonly PendingSend[]): PendingSend[][] {
   const groups: PendingSend[][] = [];
-  let size = Number.POSITIVE_INFINITY;
-  for (const item of pending) {
-    const argCount = item.commands.reduce((sum, command) => sum + command.length, 0);
-    if (size + argCount > MAX_ARGUMENTS) {
+  let groupArgCount = Number.POSITIVE_INFINITY;
+  for (const pendingSend of pendingSends) {
+    const argCount = pendingSend.commands.reduce((sum, command) => sum + command.length, 0);
+    if (groupArgCount + argCount > MAX_ARGUMENTS) {
       groups.push([]);
-      size = 0;
+      groupArgCount = 0;
     }
-    groups.at(-1)?.push(item);
-    size += argCount;
+    groups.at(-1)?.push(pendingSend);
+    groupArgCount += argCount;
   }
   return groups;
 }
@@ -101,7 +101,7 @@ async function sendGroup(client: RedisClient, group: readonly PendingSend[]): Pr
   }
 }
 
-function createRequester(send: Send): Requester {
+function createRequester(send: SendCommands): Requester {
   async function request({ path = [], body }: UpstashRequest) {
     if (path[0] === "pipeline") return send(body as Command[]);
     if (path.length > 0) throw new TypeError("Batches do not support transactions or subscriptions.");
@@ -111,7 +111,7 @@ function createRequester(send: Send): Requester {
   return { request } as Requester;
 }
 
-function createBatchedStore({ address }: RedisClient, send: Send): Store {
+function createBatchedStore({ address }: RedisClient, send: SendCommands): Store {
   // The client's errors include the commands, so only pass on our own description.
   const toFailedOutcomes = (error: unknown): SendOutcome[] => [
     {

@@ -1,24 +1,24 @@
-import { createStatusFinder, type FindStatus, isQueued } from "@holdfast/sdk/internal";
+import { createStatusFinder, type FindStatus, isQueuedReply } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound-errors.ts";
-import { type Command, DatabaseUnavailable, QueuedReply, TIMEOUT_MS } from "./database.ts";
+import { type Command, DATABASE_TIMEOUT_MS, DatabaseUnavailable, QueuedReply } from "./database.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
 
-export interface Address {
+export interface DatabaseAddress {
   readonly url: string | undefined;
   readonly token: string | undefined;
 }
 
-type Send = Requester["request"];
+type SendRequest = Requester["request"];
 
 /** The client for everything except locks. It returns replies as raw strings. */
 export class RedisClient extends Redis {
-  readonly address: Address;
-  readonly #send: Send;
+  readonly address: DatabaseAddress;
+  readonly #send: SendRequest;
 
   /** @param requester - Replaces the client's transport. */
-  constructor({ url, token }: Address, requester?: Requester) {
+  constructor({ url, token }: DatabaseAddress, requester?: Requester) {
     super({
       url,
       token,
@@ -30,7 +30,7 @@ export class RedisClient extends Redis {
     });
     this.address = { url, token };
     if (requester) this.client = requester;
-    const send: Send = this.client.request.bind(this.client);
+    const send: SendRequest = this.client.request.bind(this.client);
     this.#send = requester ? send : adaptRequests(send, this.address);
     this.client.request = async <Result>(request: UpstashRequest) => {
       const response = await this.#send<Result>(request);
@@ -55,7 +55,7 @@ const REPLY_OPTIONAL_COMMANDS =
 function checkReplies({ body }: UpstashRequest, response: unknown): void {
   const commands = (Array.isArray(response) ? body : [body]) as readonly Command[];
   for (const [i, reply] of [response as CommandReply].flat().entries()) {
-    if (!isQueued(reply)) continue;
+    if (!isQueuedReply(reply)) continue;
     const [name, ...args] = commands[i] ?? [];
     // The reply to SET NX says who won a claim.
     if (!REPLY_OPTIONAL_COMMANDS.test(String(name)) || args.includes("nx")) throw new QueuedReply();
@@ -63,11 +63,11 @@ function checkReplies({ body }: UpstashRequest, response: unknown): void {
 }
 
 /** Every request passes through here, including batches, so call sites needn't handle differences between servers. */
-function adaptRequests(send: Send, address: Address): Send {
+function adaptRequests(send: SendRequest, address: DatabaseAddress): SendRequest {
   const { url = "", token = "" } = address;
   const findStatus = createStatusFinder({ fetch: (input, init) => fetch(input, init), url, token });
   return <Result>(request: UpstashRequest) => {
-    const body = toStrings(request.body);
+    const body = stringifyNumbers(request.body);
     return send<Result>({ ...request, body }).catch(async (error: Error) => {
       throw await explainFailure(error, address, body, findStatus);
     });
@@ -75,8 +75,8 @@ function adaptRequests(send: Send, address: Address): Send {
 }
 
 /** Some servers parse JSON numbers as floats, and then pass a large integer to Redis as `6.048e+08`. */
-function toStrings(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(toStrings);
+function stringifyNumbers(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(stringifyNumbers);
   return typeof value === "number" ? String(value) : value;
 }
 
@@ -86,7 +86,7 @@ function toStrings(value: unknown): unknown {
  */
 async function explainFailure(
   error: Error,
-  { url = "", token }: Address,
+  { url = "", token }: DatabaseAddress,
   body: unknown,
   findStatus: FindStatus,
 ): Promise<Error> {
@@ -95,7 +95,7 @@ async function explainFailure(
     return new DatabaseUnavailable(describeErrorPage(error.message));
   if (error.name !== "UpstashError")
     return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
-  const [line = ""] = error.message.split(", command was: ", 1);
-  const status = await findStatus(line, AbortSignal.timeout(TIMEOUT_MS));
+  const [errorLine = ""] = error.message.split(", command was: ", 1);
+  const status = await findStatus(errorLine, AbortSignal.timeout(DATABASE_TIMEOUT_MS));
   return status && status >= 500 ? new DatabaseUnavailable(`HTTP ${status}`) : error;
 }

@@ -2,7 +2,7 @@ import type { OpenAPIHono, RouteConfig, z } from "@hono/zod-openapi";
 import type { Context } from "hono";
 import type { routes } from "../../protocol/index.ts";
 import type { LockServiceOptions, Principal } from "../options/options.ts";
-import type { Batch } from "./batch.ts";
+import type { CommandBatch } from "./batch.ts";
 import type { Service } from "./service.ts";
 
 export interface ServiceEnv {
@@ -16,7 +16,7 @@ export interface ServiceEnv {
     name?: string;
     /** Whether the request only renewed leases that this instance had renewed before. */
     onlyRenews?: boolean;
-    batch?: Batch;
+    batch?: CommandBatch;
     /** The API route's path pattern, if the request path didn't match it directly. */
     route?: string;
   };
@@ -35,7 +35,7 @@ export type Route = RouteConfig & {
 type OutputOf<T> = T extends z.ZodType ? z.output<T> : undefined;
 type BodyOf<T> = T extends { content: { "application/json": { schema: infer S } } } ? OutputOf<S> : undefined;
 
-export interface Input<R extends Route> {
+export interface HandlerInput<R extends Route> {
   readonly params: OutputOf<NonNullable<R["request"]>["params"]>;
   readonly query: OutputOf<NonNullable<R["request"]>["query"]>;
   readonly body: BodyOf<NonNullable<R["request"]>["body"]>;
@@ -43,6 +43,6 @@ export interface Input<R extends Route> {
 
 export type Handler<Name extends keyof typeof routes> = (
   c: ServiceContext,
-  input: Input<(typeof routes)[Name]>,
+  input: HandlerInput<(typeof routes)[Name]>,
 ) => Response | Promise<Response>;
 export type Handlers = { readonly [Name in keyof typeof routes]: Handler<Name> };

@@ -1,5 +1,10 @@
 import { systemClock } from "@holdfast/sdk";
-import { findRefusalReason, isStoppedError, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
+import {
+  findRefusalReason,
+  isDatabaseStoppedError,
+  raceTimeout,
+  withExplanation,
+} from "@holdfast/sdk/internal";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
@@ -7,7 +12,7 @@ import { misconfigured, Problem } from "../problem.ts";
  * Parses a stored object. Fields added by newer versions are ignored but preserved. A `version` above 1 means this
  * build must not read the object; a missing `version` means 1.
  */
-export function parseStored(text: unknown): Readonly<Record<string, unknown>> | "newer" | undefined {
+export function parseStoredObject(text: unknown): Readonly<Record<string, unknown>> | "newer" | undefined {
   if (typeof text !== "string") return undefined;
   try {
     const value: unknown = JSON.parse(text);
@@ -19,9 +24,9 @@ export function parseStored(text: unknown): Readonly<Record<string, unknown>> | 
   }
 }
 
-export function readStored<T extends object>(text: unknown): Partial<T> | undefined {
-  const stored = parseStored(text);
-  return stored === "newer" ? undefined : (stored as Partial<T> | undefined);
+export function readStoredObject<T extends object>(text: unknown): Partial<T> | undefined {
+  const storedObject = parseStoredObject(text);
+  return storedObject === "newer" ? undefined : (storedObject as Partial<T> | undefined);
 }
 
 /** Stream entries are flat lists of alternating field names and values. */
@@ -38,17 +43,19 @@ export function newerFormatProblem(subject: string): Problem {
   );
 }
 
-export const TIMEOUT_MS = 3000;
+export const DATABASE_TIMEOUT_MS = 3000;
 
 /**
  * Awaits a Redis reply with a timeout. Converts the Redis client's errors to `Problem` errors, because the originals
  * quote the command and could leak secrets.
  */
 export async function awaitReply<T>(pendingReply: Promise<T>): Promise<T> {
-  const reply = pendingReply.then((value) => ({ value }));
-  const result = await raceTimeout(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
-    throw databaseProblem(error);
-  });
+  const wrappedReply = pendingReply.then((value) => ({ value }));
+  const result = await raceTimeout(systemClock, DATABASE_TIMEOUT_MS, wrappedReply, undefined).catch(
+    (error) => {
+      throw databaseProblem(error);
+    },
+  );
   if (result === undefined) throw new DatabaseUnavailable();
   return result.value;
 }
@@ -58,7 +65,7 @@ export function databaseProblem(error: unknown): Problem {
   const { name, message } = error instanceof Error ? error : new Error("not an Error");
   if (name !== "UpstashError") return new DatabaseUnavailable();
   // The client adds this prefix to an error in a pipeline.
-  if (isStoppedError(message.replace(/^Command \d+ \[.*?\] failed: /, "")))
+  if (isDatabaseStoppedError(message.replace(/^Command \d+ \[.*?\] failed: /, "")))
     return new DatabaseUnavailable("Upstash has temporarily rate-limited it");
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
     return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);

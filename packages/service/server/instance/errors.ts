@@ -14,17 +14,17 @@ export function toProblem(error: unknown): Problem {
   return new Problem("internal", "Unexpected error. Check the lock service's logs.");
 }
 
-/** @param extraMembers - Problem members in addition to those in `state`. */
+/** @param extraMembers - Problem members in addition to those in `waitState`. */
 export function heldProblem(
   code: "held" | "queue-full",
   message: string,
-  state: Partial<WaitState>,
+  waitState: Partial<WaitState>,
   extraMembers: ProblemExtras["members"] = {},
 ): Problem {
-  const fields = Object.keys(WAIT_FIELDS) as (keyof typeof WAIT_FIELDS)[];
+  const waitFields = Object.keys(WAIT_FIELDS) as (keyof typeof WAIT_FIELDS)[];
   return new Problem(code, message, {
-    headers: { "retry-after": String(Math.max(1, Math.ceil((state.freeInMs ?? 0) / 1000))) },
-    members: { ...Object.fromEntries(fields.map((field) => [field, state[field]])), ...extraMembers },
+    headers: { "retry-after": String(Math.max(1, Math.ceil((waitState.freeInMs ?? 0) / 1000))) },
+    members: { ...Object.fromEntries(waitFields.map((field) => [field, waitState[field]])), ...extraMembers },
   });
 }
 
@@ -57,6 +57,6 @@ function withoutHost(message: string): string {
 /** Omits the message, which could contain caller data. */
 export function formatUnexpectedError(error: unknown): string {
   const { name, stack = "" } = error instanceof Error ? error : new Error("not an Error");
-  const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));
-  return [name, ...frames.map((frame) => frame.trim())].join(" ");
+  const stackFrames = stack.split("\n").filter((line) => /^\s+at /.test(line));
+  return [name, ...stackFrames.map((frame) => frame.trim())].join(" ");
 }

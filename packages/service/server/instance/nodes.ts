@@ -2,10 +2,10 @@ import { HoldfastError, type QuorumStore, quorumStore, restStore, type Store } f
 import type { Claim, LockCommands } from "@holdfast/sdk/commands";
 import { checkKnown } from "@holdfast/sdk/internal";
 import { type CheckedOptions, type LockNode, OPTION_NAMES } from "../options/options.ts";
-import { misconfigured, unprocessable } from "../problem.ts";
+import { misconfigured, validationProblem } from "../problem.ts";
 import { RedisClient } from "./client.ts";
 
-export interface Nodes {
+export interface QuorumNodes {
   readonly labels: readonly string[];
   readonly clients: readonly RedisClient[];
   /**
@@ -18,10 +18,10 @@ export interface Nodes {
 
 const QUORUM_OPTION_NAMES = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restarts"];
 
-export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes | undefined {
-  const names = OPTION_NAMES;
+export function createNodes({ nodes, quorum, namespace }: CheckedOptions): QuorumNodes | undefined {
+  const optionNames = OPTION_NAMES;
   if (nodes === undefined) {
-    if (quorum !== undefined) throw misconfigured(`${names.quorum} requires ${names.nodes}.`);
+    if (quorum !== undefined) throw misconfigured(`${optionNames.quorum} requires ${optionNames.nodes}.`);
     return undefined;
   }
   checkNodes(nodes);
@@ -32,26 +32,28 @@ export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes
     // Store node membership in the service's namespace, so all tenants share it. Otherwise each new tenant would have
     // to wait before the nodes could vote.
     const sharedOptions = { ...options, labels, membership: namespace };
-    const storeFor: Nodes["storeFor"] = (waitUntil, nodeStores = stores) =>
+    const storeFor: QuorumNodes["storeFor"] = (waitUntil, nodeStores = stores) =>
       quorumStore(nodeStores, { ...sharedOptions, waitUntil });
     storeFor(() => {}); // validates the options
     return { labels, clients: nodes.map((node) => new RedisClient(node)), storeFor };
   } catch (error) {
     if (!(error instanceof HoldfastError)) throw error;
-    throw misconfigured(`${names.nodes} or ${names.quorum} is invalid: ${error.message}`);
+    throw misconfigured(`${optionNames.nodes} or ${optionNames.quorum} is invalid: ${error.message}`);
   }
 }
 
 function checkNodes(nodes: readonly LockNode[]): void {
-  const name = OPTION_NAMES.nodes;
+  const optionName = OPTION_NAMES.nodes;
   if (!Array.isArray(nodes) || nodes.length < 3 || nodes.length > 9)
-    throw misconfigured(`${name} must be a list of 3 to 9 databases, each with a url and token.`);
+    throw misconfigured(`${optionName} must be a list of 3 to 9 databases, each with a url and token.`);
   const urls = new Set<string>();
   for (const [i, node] of nodes.entries()) {
     const { url, token } = (node ?? {}) as Partial<LockNode>;
-    if (!url || !token) throw misconfigured(`${name}: node ${i + 1} must have a url and a token.`);
+    if (!url || !token) throw misconfigured(`${optionName}: node ${i + 1} must have a url and a token.`);
     if (urls.has(url))
-      throw misconfigured(`${name}: node ${i + 1} is listed twice, but each database can only vote once.`);
+      throw misconfigured(
+        `${optionName}: node ${i + 1} is listed twice, but each database can only vote once.`,
+      );
     urls.add(url);
   }
 }
@@ -78,7 +80,7 @@ export function withOwnerLimit(commands: LockCommands): LockCommands {
 function checkOwnerLength(claim: Claim): Claim {
   if (claim.owner.length <= MAX_OWNER_LENGTH) return claim;
   const detail = `must be at most ${MAX_OWNER_LENGTH} characters long for quorum (multi-node) locks.`;
-  throw unprocessable([{ field: "owner", detail }]);
+  throw validationProblem([{ field: "owner", detail }]);
 }
 
 export function clientOwner(owner: string): string {

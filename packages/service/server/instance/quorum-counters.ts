@@ -20,7 +20,7 @@ export function countQuorumEvent(service: Service, event: LockEvent): void {
   votes?.set(event.vote, (votes.get(event.vote) ?? 0) + 1);
 }
 
-const VOTES = ["yes", "no", "barred", "silent", "refused"] as const;
+const VOTE_TYPES = ["yes", "no", "barred", "silent", "refused"] as const;
 
 export function formatQuorumCounters(service: Service): string {
   const { votes, underReplicated } = getQuorumCounters(service);
@@ -28,15 +28,15 @@ export function formatQuorumCounters(service: Service): string {
     "holdfast_node_votes_total",
     "holdfast_under_replicated_total",
   ] as const;
-  const counts = [...votes].flatMap(([label, countByVote]) =>
-    VOTES.map((vote) => formatSample(votesMetric, { node: label, vote }, countByVote.get(vote) ?? 0)),
+  const voteSamples = [...votes].flatMap(([label, countByVote]) =>
+    VOTE_TYPES.map((vote) => formatSample(votesMetric, { node: label, vote }, countByVote.get(vote) ?? 0)),
   );
   return (
     formatMetricFamily(
       votesMetric,
       "counter",
       "Number of replies this service instance received from quorum nodes.",
-      counts,
+      voteSamples,
     ) +
     formatMetricFamily(
       replicationMetric,

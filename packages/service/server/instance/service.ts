@@ -4,7 +4,7 @@ import { checkOptions, type LockServiceOptions, OPTION_NAMES } from "../options/
 import { misconfigured } from "../problem.ts";
 import { BoundedMap } from "./bounded-map.ts";
 import { RedisClient } from "./client.ts";
-import type { Nodes } from "./nodes.ts";
+import type { QuorumNodes } from "./nodes.ts";
 import { createNodes } from "./nodes.ts";
 
 /** State for one set of options. It has no connections or timers, so requests can share it. */
@@ -12,7 +12,7 @@ export interface Service {
   readonly options: CheckedOptions;
   /** The database. Each request opens its own connections. */
   readonly store: Store & Required<Pick<Store, "subscribe">>;
-  readonly nodes: Nodes | undefined;
+  readonly nodes: QuorumNodes | undefined;
   readonly redis: RedisClient;
   /** On a quorum, the store's cleanup continues after the response. */
   lockStore(waitUntil: (promise: Promise<unknown>) => void): Store;
@@ -27,7 +27,7 @@ const MAX_CACHED_SERVICES = 32;
  * Services, keyed by their serialized options. Edge runtimes don't let requests share connections. Requests can still
  * share a service there, because its stores open separate connections for each request.
  */
-const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_CACHED_SERVICES);
+const servicesByJson = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_CACHED_SERVICES);
 /** Keyed by options object, to avoid serializing the options on every request. */
 const serviceByOptions = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();
 
@@ -35,8 +35,8 @@ export function getService(options: LockServiceOptions): Service {
   const cachedService = serviceByOptions.get(options);
   if (cachedService) return cachedService;
   const key = JSON.stringify(options);
-  const service = services.get(key) ?? createService(options);
-  services.set(key, service);
+  const service = servicesByJson.get(key) ?? createService(options);
+  servicesByJson.set(key, service);
   serviceByOptions.set(options, service);
   return service;
 }
@@ -50,8 +50,8 @@ export function perService<T>(create: (service: Service) => T): (service: Servic
   };
 }
 
-export function mapPerService<V>(max: number): (service: Service) => Map<string, V> {
-  return perService(() => new BoundedMap<string, V>(max));
+export function mapPerService<V>(maxSize: number): (service: Service) => Map<string, V> {
+  return perService(() => new BoundedMap<string, V>(maxSize));
 }
 
 function createService(rawOptions: LockServiceOptions): Service {
@@ -72,9 +72,9 @@ function createService(rawOptions: LockServiceOptions): Service {
   } catch (error) {
     // An SDK error about invalid settings is the operator's mistake, not the caller's.
     if (!(error instanceof HoldfastError)) throw error;
-    const names = OPTION_NAMES;
+    const optionNames = OPTION_NAMES;
     throw misconfigured(
-      `${names.url}, ${names.token}, ${names.acks} or ${names.namespace} is invalid: ${error.message}`,
+      `${optionNames.url}, ${optionNames.token}, ${optionNames.acks} or ${optionNames.namespace} is invalid: ${error.message}`,
     );
   }
 }

@@ -1,7 +1,7 @@
 import type { Store } from "@holdfast/sdk";
 import { inBackground } from "../background.ts";
 import type { LockServiceOptions } from "../options/options.ts";
-import { Batch } from "./batch.ts";
+import { CommandBatch } from "./batch.ts";
 import type { ServiceContext } from "./context.ts";
 import type { Service } from "./service.ts";
 
@@ -11,13 +11,13 @@ export interface TenantContext {
   /** Undefined for the operator's own locks. */
   readonly tenant: string | undefined;
   readonly keys: ReturnType<typeof tenantKeys>;
-  readonly db: Batch;
+  readonly db: CommandBatch;
   readonly onEvent?: LockServiceOptions["onEvent"];
   waitUntil(promise: Promise<unknown>): void;
 }
 
 export function tenantContext(c: ServiceContext): TenantContext {
-  const { service, principal, options, batch: db = new Batch(service) } = c.var;
+  const { service, principal, options, batch: db = new CommandBatch(service) } = c.var;
   c.set("batch", db);
   return forTenant({ service, db, onEvent: options.onEvent, waitUntil: inBackground(c) }, principal?.tenant);
 }

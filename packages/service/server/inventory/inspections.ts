@@ -4,7 +4,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
 import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
-import { chooseQueues, withLiveWaiters } from "./queues.ts";
+import { chooseQueuesToInspect, withLiveWaiters } from "./queues.ts";
 
 /**
  * Which holder represents a shared lock. Finding the oldest costs an inspection, so only alerts and metrics request it.
@@ -18,16 +18,16 @@ export async function addInspections(
   holderSelection: HolderSelection,
 ): Promise<readonly LockSnapshot[]> {
   const locksToInspect = new Set([
-    ...chooseQueues(locks),
+    ...chooseQueuesToInspect(locks),
     ...(holderSelection === "oldest" ? chooseSharedLocks(locks) : []),
   ]);
   if (locksToInspect.size === 0) return locks;
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
-  async function inspect(lock: LockSnapshot): Promise<LockSnapshot> {
+  async function inspectLock(lock: LockSnapshot): Promise<LockSnapshot> {
     const reply = await commands.inspect(lock.name, INSPECT_LIMIT, timeLimits());
     return withLiveWaiters(holderSelection === "oldest" ? withOldestHolder(lock, reply) : lock, reply);
   }
   return Promise.all(
-    locks.map((lock) => (locksToInspect.has(lock) ? inspect(lock).catch(() => lock) : lock)),
+    locks.map((lock) => (locksToInspect.has(lock) ? inspectLock(lock).catch(() => lock) : lock)),
   );
 }

@@ -2,19 +2,19 @@ import { jobStatus } from "@holdfast/sdk/cron";
 import {
   allowedDelayMs,
   createJobOverview,
-  type FoundJob,
-  failuresKey,
+  type DecodedJob,
+  failedRunsKey,
   findNewFailures,
   jobExists,
   mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
 import { chunk } from "../arrays.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { createRunLockInspector } from "../instance/run-locks.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import type { Scan } from "./scan.ts";
+import type { ScanStatus } from "./scan.ts";
 import { addFoundTenants } from "./scan-results.ts";
 
 /**
@@ -39,8 +39,8 @@ export type JobSnapshot = StuckBody["jobs"]["worst"][number] & {
 
 /** Interval between full reads, given the number of jobs. */
 export const JOBS_REFRESH_INTERVALS = {
-  viewer: (count: number) => Math.min(1000 + count * 3000, 300_000),
-  metrics: (count: number) => (count === 0 ? 60_000 : 300_000),
+  viewer: (jobCount: number) => Math.min(1000 + jobCount * 3000, 300_000),
+  metrics: (jobCount: number) => (jobCount === 0 ? 60_000 : 300_000),
   alerts: () => 900_000,
   now: () => 0,
 } as const;
@@ -52,35 +52,40 @@ const REQUESTS_PER_BATCH = 4;
 /** How many runs to read per job. One isn't enough, because a skipped run doesn't reveal the job's state. */
 const RUNS_PER_JOB = 12;
 const INFREQUENT_INTERVAL_MS = 7_200_000;
-const TTL_MS = 86_400_000;
+const JOB_CACHE_TTL_MS = 86_400_000;
 
 export async function readJobs(
   context: TenantContext,
-  scan: Scan,
-  maxAgeMs: (count: number) => number,
+  scan: ScanStatus,
+  getMaxAgeMs: (jobCount: number) => number,
 ): Promise<AllJobs> {
   const { db, keys, service } = context;
-  const pendingReply = db.redis.mget<(string | null)[]>(keys.jobs, failuresKey(service.namespaceOf(context)));
-  const [text, recordedFailures] = await awaitReply(pendingReply);
-  const stored = readStored<AllJobs>(text) as AllJobs | undefined;
+  const pendingReply = db.redis.mget<(string | null)[]>(
+    keys.jobs,
+    failedRunsKey(service.namespaceOf(context)),
+  );
+  const [cachedJson, recordedFailures] = await awaitReply(pendingReply);
+  const cachedJobs = readStoredObject<AllJobs>(cachedJson) as AllJobs | undefined;
   const failures = recordedFailures ?? "";
   const isFresh =
-    stored !== undefined &&
-    Date.now() - stored.readAt < maxAgeMs(stored.jobs.length) &&
-    !mayHaveMissedFailures(stored.failures, failures);
+    cachedJobs !== undefined &&
+    Date.now() - cachedJobs.readAt < getMaxAgeMs(cachedJobs.jobs.length) &&
+    !mayHaveMissedFailures(cachedJobs.failures, failures);
   const allJobs = isFresh
-    ? await readChanged(context, stored, failures)
-    : await readAll(context, scan, stored, failures);
+    ? await readChangedJobs(context, cachedJobs, failures)
+    : await readAllJobs(context, scan, cachedJobs, failures);
   // If this write fails, the next request rereads the jobs.
-  if (allJobs !== stored)
-    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(allJobs), { px: TTL_MS })).catch(() => {});
+  if (allJobs !== cachedJobs)
+    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(allJobs), { px: JOB_CACHE_TTL_MS })).catch(
+      () => {},
+    );
   return allJobs;
 }
 
-async function readAll(
+async function readAllJobs(
   context: TenantContext,
-  scan: Scan,
-  stored: AllJobs | undefined,
+  scan: ScanStatus,
+  cachedJobs: AllJobs | undefined,
   failures: string,
 ): Promise<AllJobs> {
   const readAt = Date.now();
@@ -88,8 +93,8 @@ async function readAll(
   const listedNames = await list.names(MAX_JOBS, timeLimits());
   // Also gather names from other sources, because the list can miss a job: adding it may have failed, or its name may
   // contain a lone surrogate.
-  const cachedNames = (stored?.jobs ?? []).map(({ job }) => job);
-  const failedNames = findNewFailures(stored?.failures ?? "", failures);
+  const cachedNames = (cachedJobs?.jobs ?? []).map(({ job }) => job);
+  const failedNames = findNewFailures(cachedJobs?.failures ?? "", failures);
   const scannedNames = scan.exact?.get(context.tenant)?.jobs ?? [];
   const names = [...new Set([...listedNames, ...cachedNames, ...failedNames, ...scannedNames])];
   const jobs: JobSnapshot[] = [];
@@ -100,7 +105,7 @@ async function readAll(
       complete = false;
       break;
     }
-    const batchJobs = await readByName(context, batch);
+    const batchJobs = await readJobsByName(context, batch);
     const existingNames = new Set(batchJobs.map(({ job }) => job));
     jobs.push(...batchJobs);
     removedNames.push(...batch.filter((name) => !existingNames.has(name)));
@@ -117,26 +122,34 @@ async function readAll(
   return { jobs, readAt, complete, failures };
 }
 
-async function readChanged(context: TenantContext, stored: AllJobs, failures: string): Promise<AllJobs> {
-  const due = stored.jobs.filter(({ checkAt }) => checkAt !== undefined && checkAt <= Date.now());
-  const changed = [...findNewFailures(stored.failures, failures), ...due.map(({ job }) => job)];
-  const names = new Set(changed.slice(0, JOBS_PER_REQUEST));
-  if (names.size === 0 && failures === stored.failures) return stored;
-  const unchanged = stored.jobs.filter(({ job }) => !names.has(job));
-  return { ...stored, failures, jobs: [...unchanged, ...(await readByName(context, [...names]))] };
+async function readChangedJobs(
+  context: TenantContext,
+  cachedJobs: AllJobs,
+  failures: string,
+): Promise<AllJobs> {
+  const dueJobs = cachedJobs.jobs.filter(({ checkAt }) => checkAt !== undefined && checkAt <= Date.now());
+  const changedNames = [...findNewFailures(cachedJobs.failures, failures), ...dueJobs.map(({ job }) => job)];
+  const names = new Set(changedNames.slice(0, JOBS_PER_REQUEST));
+  if (names.size === 0 && failures === cachedJobs.failures) return cachedJobs;
+  const unchangedJobs = cachedJobs.jobs.filter(({ job }) => !names.has(job));
+  return {
+    ...cachedJobs,
+    failures,
+    jobs: [...unchangedJobs, ...(await readJobsByName(context, [...names]))],
+  };
 }
 
-async function readByName(context: TenantContext, names: readonly string[]): Promise<JobSnapshot[]> {
+async function readJobsByName(context: TenantContext, names: readonly string[]): Promise<JobSnapshot[]> {
   const { db, service } = context;
   const { read } = createJobOverview(db.store, service.namespaceOf(context), createRunLockInspector(context));
-  return (await read(names, RUNS_PER_JOB, timeLimits())).filter(jobExists).map(summarize);
+  return (await read(names, RUNS_PER_JOB, timeLimits())).filter(jobExists).map(toJobSnapshot);
 }
 
-function summarize(foundJob: FoundJob): JobSnapshot {
+function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
   const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(foundJob);
-  const latest = foundJob.runs.find((run) => run.state !== "skipped") ?? foundJob.runs[0];
+  const latestRun = foundJob.runs.find((run) => run.state !== "skipped") ?? foundJob.runs[0];
   const isInfrequent =
-    nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
+    nextAt !== null && nextAt.getTime() - (latestRun?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
   const overdueMs = allowedDelayMs(foundJob) + 1000;
   // Find the first scheduled time after `now - overdueMs`. Looking back this far catches a scheduled time that just
   // passed but isn't overdue yet.
@@ -145,8 +158,8 @@ function summarize(foundJob: FoundJob): JobSnapshot {
     job,
     state,
     overdue,
-    occurrence: latest?.occurrence ?? null,
-    startedAt: latest?.startedAt ?? null,
+    occurrence: latestRun?.occurrence ?? null,
+    startedAt: latestRun?.startedAt ?? null,
     lastSucceededAt: lastSucceededAt?.getTime() ?? null,
     error,
     checkAt:

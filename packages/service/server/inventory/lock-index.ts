@@ -9,7 +9,7 @@ import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
  * scored by last known use. Requests and the scan add names; readers remove them.
  */
 
-export const MAX_LOCKS = 50_000;
+export const MAX_INDEXED_LOCKS = 50_000;
 /** An instance waits at least this long before it records the same lock name, or the same tenant's activity, again. */
 export const RECORD_INTERVAL_MS = 60_000;
 /**
@@ -17,10 +17,10 @@ export const RECORD_INTERVAL_MS = 60_000;
  * lock could be reacquired during this time without its name being written again.
  */
 const MIN_RETENTION_MS = 2 * RECORD_INTERVAL_MS;
-const TTL_MS = 31 * 86_400_000;
+const INDEX_TTL_MS = 31 * 86_400_000;
 const NAMES_PER_COMMAND = 5000;
 /** A member that keeps the set from becoming empty, which would remove its TTL. It isn't a valid lock name. */
-const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
+const PLACEHOLDER_MEMBER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
 /**
  * When this instance last recorded each lock name and each tenant's activity. It's only used to throttle writes. If the
@@ -37,25 +37,25 @@ export async function recordUsage(
 ): Promise<void> {
   const { service, db, tenant } = context;
   const now = Date.now();
-  const recordedAt = lastRecordedTimes(service);
+  const recordedAtByKey = lastRecordedTimes(service);
   const markedKeys: string[] = [];
-  const isDue = (subject: string) => {
-    const key = `${tenant ?? ""} ${subject}`;
-    if (now - (recordedAt.get(key) ?? 0) < intervalMs) return false;
-    recordedAt.set(key, now);
+  const markIfDue = (throttleKey: string) => {
+    const key = `${tenant ?? ""} ${throttleKey}`;
+    if (now - (recordedAtByKey.get(key) ?? 0) < intervalMs) return false;
+    recordedAtByKey.set(key, now);
     markedKeys.push(key);
     return true;
   };
-  const newNames = names.filter((name) => isDue(`name ${name}`));
-  const isActivityDue = isDue("activity");
+  const newNames = names.filter((name) => markIfDue(`name ${name}`));
+  const isActivityDue = markIfDue("activity");
   const writes: Promise<unknown>[] = [addNames(context, newNames, isActivityDue)];
   if (isActivityDue) {
-    writes.push(db.redis.set(sharedKeys(service).activity, now, { px: TTL_MS }));
-    writes.push(dropOldest(context));
+    writes.push(db.redis.set(sharedKeys(service).activity, now, { px: INDEX_TTL_MS }));
+    writes.push(dropOldestNames(context));
     if (tenant !== undefined) writes.push(addTenants(context, [tenant], now));
   }
   await Promise.all(writes).catch((error) => {
-    for (const key of markedKeys) recordedAt.delete(key);
+    for (const key of markedKeys) recordedAtByKey.delete(key);
     throw error;
   });
 }
@@ -64,11 +64,11 @@ export async function addFoundNames(context: TenantContext, names: readonly stri
   if (names.length > 0) await awaitReply(addNames(context, names, true));
 }
 
-/** @param at - When the tenants were last active. If a tenant already has a later time stored, it keeps that time. */
-export function addTenants({ service, db }: TenantContext, tenants: readonly string[], at: number) {
+/** @param activeAt - When the tenants were last active. If a tenant already has a later time stored, it keeps that time. */
+export function addTenants({ service, db }: TenantContext, tenants: readonly string[], activeAt: number) {
   const { tenants: key } = sharedKeys(service);
-  const members = tenants.map((member) => ({ score: at, member })) as [Member];
-  const ttlMs = Math.max(TTL_MS, service.options.history.keepMs);
+  const members = tenants.map((member) => ({ score: activeAt, member })) as [SortedSetMember];
+  const ttlMs = Math.max(INDEX_TTL_MS, service.options.history.keepMs);
   return db.redis
     .pipeline()
     .zadd(key, { gt: true }, ...members)
@@ -76,13 +76,15 @@ export function addTenants({ service, db }: TenantContext, tenants: readonly str
     .exec();
 }
 
-type Member = typeof PLACEHOLDER;
+type SortedSetMember = typeof PLACEHOLDER_MEMBER;
 
 /** Caps the index size even when nobody reads it. */
-async function dropOldest({ db, keys }: TenantContext): Promise<void> {
-  const rank = -MAX_LOCKS - 2;
-  const [, at] = await db.redis.zrange<string[]>(keys.locks, rank, rank, { withScores: true });
-  if (at !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(at));
+async function dropOldestNames({ db, keys }: TenantContext): Promise<void> {
+  const cutoffRank = -MAX_INDEXED_LOCKS - 2;
+  const [, cutoffAt] = await db.redis.zrange<string[]>(keys.locks, cutoffRank, cutoffRank, {
+    withScores: true,
+  });
+  if (cutoffAt !== undefined) await db.redis.zremrangebyscore(keys.locks, 0, Number(cutoffAt));
 }
 
 /** @param refreshTtl - Whether to always set the index's TTL. If false, it's only set on a new index. */
@@ -92,9 +94,9 @@ async function addNames(
   refreshTtl: boolean,
 ): Promise<void> {
   const members = [...new Set(names)].map((name) => ({ score: Date.now(), member: encodeName(name) }));
-  const setTtl = () => db.redis.pexpire(keys.locks, TTL_MS);
+  const setTtl = () => db.redis.pexpire(keys.locks, INDEX_TTL_MS);
   const writes = chunk(members, NAMES_PER_COMMAND).map(async (batch) => {
-    const addedCount = await db.redis.zadd(keys.locks, PLACEHOLDER, ...batch);
+    const addedCount = await db.redis.zadd(keys.locks, PLACEHOLDER_MEMBER, ...batch);
     // If more members were added than names, the placeholder was new, so this command created the index.
     if (!refreshTtl && Number(addedCount) > batch.length) await setTtl();
   });
@@ -103,12 +105,12 @@ async function addNames(
 
 export async function readIndex({ db, keys }: TenantContext): Promise<Map<string, number>> {
   const namesAndScores = await awaitReply(
-    db.redis.zrange<string[]>(keys.locks, -MAX_LOCKS - 1, -1, { withScores: true }),
+    db.redis.zrange<string[]>(keys.locks, -MAX_INDEXED_LOCKS - 1, -1, { withScores: true }),
   );
   const names = new Map<string, number>();
   for (let i = 0; i < namesAndScores.length; i += 2)
     names.set(decodeName(String(namesAndScores[i])), Number(namesAndScores[i + 1]));
-  names.delete(PLACEHOLDER.member);
+  names.delete(PLACEHOLDER_MEMBER.member);
   return names;
 }
 
@@ -116,11 +118,11 @@ export async function readIndex({ db, keys }: TenantContext): Promise<Map<string
 export async function pruneIndex(
   context: TenantContext,
   index: ReadonlyMap<string, number>,
-  inUse: ReadonlySet<string>,
+  namesInUse: ReadonlySet<string>,
 ): Promise<void> {
   const cutoff = Date.now() - MIN_RETENTION_MS;
   const oldNames = [...index].filter(([, at]) => at <= cutoff).map(([name]) => name);
-  const namesToKeep = oldNames.filter((name) => inUse.has(name));
+  const namesToKeep = oldNames.filter((name) => namesInUse.has(name));
   if (namesToKeep.length === oldNames.length) return;
   await addFoundNames(context, namesToKeep);
   await awaitReply(context.db.redis.zremrangebyscore(context.keys.locks, 0, cutoff));

@@ -1,28 +1,28 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
-import { buildKeys, listNamedLocks } from "@holdfast/sdk/internal";
+import { buildLockKeys, listNamedLocks } from "@holdfast/sdk/internal";
 import { chunk } from "../arrays.ts";
-import { cached } from "../instance/cached.ts";
+import { cachePerTenant } from "../instance/cached.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
 import { addInspections, type HolderSelection } from "./inspections.ts";
-import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
+import { MAX_INDEXED_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
-import { advanceScan, SCAN_STEP_INTERVALS, type Scan } from "./scan.ts";
+import { advanceScan, SCAN_STEP_INTERVALS, type ScanStatus } from "./scan.ts";
 
 /** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
 export interface AllLocks {
   readonly locks: readonly LockSnapshot[];
   readonly readAt: number;
-  /** See {@link Scan}. */
+  /** See {@link ScanStatus}. */
   readonly scannedAt: number | undefined;
   /** Whether all known names were read. */
-  readonly allRead: boolean;
+  readonly hasReadAllNames: boolean;
   readonly complete: boolean;
 }
 
 /** Database requests needed to read locks and jobs after the scan. */
-export const READ_REQUESTS = 16;
+export const INVENTORY_READ_REQUESTS = 16;
 const NAMES_PER_REQUEST = 10_000;
 /** An MGET is billed as one command, but blocks the server while it runs. */
 const NAMES_PER_MGET = 1000;
@@ -35,9 +35,9 @@ const NAMES_PER_SCRIPT = 50;
 const CACHE_MS_PER_LOCK = 0.5;
 const MAX_UNCACHED_LOCKS = 200;
 
-export const readLocksCached = /* @__PURE__ */ cached(
+export const readLocksCached = /* @__PURE__ */ cachePerTenant(
   async (context) => {
-    const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, READ_REQUESTS);
+    const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, INVENTORY_READ_REQUESTS);
     return { ...(await readLocks(context, scan, "ending first")), scan };
   },
   ({ locks }) => (locks.length > MAX_UNCACHED_LOCKS ? locks.length * CACHE_MS_PER_LOCK : 0),
@@ -45,12 +45,12 @@ export const readLocksCached = /* @__PURE__ */ cached(
 
 export async function readLocks(
   context: TenantContext,
-  scan: Scan,
+  scan: ScanStatus,
   holderSelection: HolderSelection,
 ): Promise<AllLocks> {
   const readAt = Date.now();
-  const index = scan.exact ? undefined : await readIndex(context);
-  const names = [...(index?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
+  const lockIndex = scan.exact ? undefined : await readIndex(context);
+  const names = [...(lockIndex?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
   let existingLocks: LockSnapshot[] = [];
   let readCount = 0;
   for (const batch of chunk(names, NAMES_PER_REQUEST)) {
@@ -58,16 +58,23 @@ export async function readLocks(
     existingLocks = existingLocks.concat(await readNamedLocks(context, batch));
     readCount += batch.length;
   }
-  const inUse = existingLocks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
-  const isPrunable = index !== undefined && readCount === names.length;
+  const locksInUse = existingLocks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
+  const canPruneIndex = lockIndex !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
-    addInspections(context, inUse, holderSelection),
+    addInspections(context, locksInUse, holderSelection),
     // Prune only names that have no record. A released lock keeps its record for a minute. If pruning fails, the next
     // reader can do it.
-    isPrunable && pruneIndex(context, index, new Set(existingLocks.map(({ name }) => name))).catch(() => {}),
+    canPruneIndex &&
+      pruneIndex(context, lockIndex, new Set(existingLocks.map(({ name }) => name))).catch(() => {}),
   ]);
-  const allRead = readCount === names.length && names.length < MAX_LOCKS;
-  return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
+  const hasReadAllNames = readCount === names.length && names.length < MAX_INDEXED_LOCKS;
+  return {
+    locks,
+    readAt,
+    scannedAt: scan.scannedAt,
+    hasReadAllNames,
+    complete: hasReadAllNames && scan.complete,
+  };
 }
 
 /** Reads the named locks, omitting those that don't exist. */
@@ -77,7 +84,7 @@ export function readNamedLocks(context: TenantContext, names: readonly string[])
 
 async function readRecords(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
   const namespace = context.service.namespaceOf(context);
-  const keys = names.map((name) => buildKeys(namespace, name)[0] ?? "");
+  const keys = names.map((name) => buildLockKeys(namespace, name)[0] ?? "");
   const pipeline = context.db.redis.pipeline().time();
   for (const batch of chunk(keys, NAMES_PER_MGET)) pipeline.mget(...batch);
   const [[seconds, micros], ...batches] = await awaitReply(
@@ -85,9 +92,9 @@ async function readRecords(context: TenantContext, names: readonly string[]): Pr
   );
   const serverNow = Number(seconds) * 1000 + Math.floor(Number(micros) / 1000);
   const clockOffsetMs = Date.now() - serverNow;
-  return batches.flat().flatMap((text, i) => {
+  return batches.flat().flatMap((recordText, i) => {
     try {
-      const lock = readRecord(namespace, keys[i] ?? "", text ?? "", serverNow);
+      const lock = readRecord(namespace, keys[i] ?? "", recordText ?? "", serverNow);
       return lock ? [toLocalTime(lock, clockOffsetMs)] : [];
     } catch {
       return []; // This value isn't a valid lock record. Skip it, so the other locks are still returned.

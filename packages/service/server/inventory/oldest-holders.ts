@@ -3,11 +3,11 @@ import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
 import { type LockSnapshot, mayHideOlderHolder } from "./lock-snapshot.ts";
 
 /** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
-const MAX_INSPECTED = 50;
+const MAX_INSPECTED_LOCKS = 50;
 
 export function chooseSharedLocks(locks: readonly LockSnapshot[]): LockSnapshot[] {
-  const shared = locks.filter(mayHideOlderHolder);
-  return shared.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED);
+  const sharedLocks = locks.filter(mayHideOlderHolder);
+  return sharedLocks.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED_LOCKS);
 }
 
 /** Lists show the holder whose lease expires first, which would hide a stuck holder from alerts and metrics. */
@@ -16,9 +16,9 @@ export function withOldestHolder(
   { holders, used, serverNow }: InspectReply,
 ): LockSnapshot {
   if (!mayHideOlderHolder(lock)) return lock;
-  const [oldest] = holders.toSorted((a, b) => a.fence - b.fence);
-  if (!oldest) return { ...lock, hasOldestHolder: true };
-  const { hash, fence, expiry, mode, metadata } = oldest;
+  const [oldestHolder] = holders.toSorted((a, b) => a.fence - b.fence);
+  if (!oldestHolder) return { ...lock, hasOldestHolder: true };
+  const { hash, fence, expiry, mode, metadata } = oldestHolder;
   const clockOffsetMs = Date.now() - serverNow;
   const since = Math.floor(fence / 1000) + clockOffsetMs;
   return {

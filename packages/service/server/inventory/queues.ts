@@ -15,15 +15,21 @@ export function withLiveWaiters(
   lock: LockSnapshot,
   { waiters, waiting, serverNow }: InspectReply,
 ): LockSnapshot {
-  const alive = waiters.filter(({ gone }) => !gone);
+  const liveWaiters = waiters.filter(({ gone }) => !gone);
   // If all inspected waiters are dead, assume that the rest of the queue is alive. Use the last inspected waiter's join
   // time, because the waiters behind it can't have joined any earlier.
-  const first = alive[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
-  const waitingSince = first && first.since + Date.now() - serverNow;
-  return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };
+  const firstWaiter = liveWaiters[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
+  const waitingSince = firstWaiter && firstWaiter.since + Date.now() - serverNow;
+  return {
+    ...lock,
+    waiting,
+    waitingSince,
+    joinedAt: firstWaiter?.since,
+    gone: waiters.length - liveWaiters.length,
+  };
 }
 
-export function chooseQueues(locks: readonly LockSnapshot[]): LockSnapshot[] {
+export function chooseQueuesToInspect(locks: readonly LockSnapshot[]): LockSnapshot[] {
   const queues = locks.filter(({ waiting }) => waiting > 0).sort((a, b) => b.waiting - a.waiting);
   const waitStartOf = ({ waitingSince = Number.POSITIVE_INFINITY }: LockSnapshot) => waitingSince;
   const oldQueues = queues

@@ -26,12 +26,12 @@ export function groupKeysByTenant({ options }: Service, keys: readonly string[])
   const namesByTenant = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
   for (const key of keys) {
     const { tenant, lock, job } = RECORD_KEY_PATTERN.exec(key.slice(options.namespace.length))?.groups ?? {};
-    const encoded = lock ?? job;
-    if (encoded === undefined || encodeName(decodeName(encoded)) !== encoded) continue;
+    const encodedName = lock ?? job;
+    if (encodedName === undefined || encodeName(decodeName(encodedName)) !== encodedName) continue;
     if (tenant !== undefined && !namesByTenant.has(tenant) && !tenantName.safeParse(tenant).success) continue;
     const names = namesByTenant.get(tenant) ?? { locks: new Set(), jobs: new Set() };
     namesByTenant.set(tenant, names);
-    (lock === undefined ? names.jobs : names.locks).add(decodeName(encoded));
+    (lock === undefined ? names.jobs : names.locks).add(decodeName(encodedName));
   }
   return namesByTenant;
 }

@@ -1,5 +1,5 @@
 import { scanKeys } from "@holdfast/sdk/internal";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
@@ -10,7 +10,7 @@ import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-
  * one scan: progress is stored in the database, and results go into each tenant's index.
  *
  * A pass over the database takes one step per 10,000 keys. To limit cost, passes start at least `steps * pace` apart,
- * where `pace` is a value from `SCAN_STEP_INTERVALS`.
+ * where `stepIntervalMs` is a value from `SCAN_STEP_INTERVALS`.
  */
 
 /** Time budgeted per step. Each step is one billed command. */
@@ -25,8 +25,8 @@ const MAX_SCAN_MS = 3000;
 const REQUESTS_PER_NODE = 3;
 /** If a request fails after claiming steps, another can claim them after this long. */
 const CLAIM_TTL_MS = 10_000;
-const TTL_MS = 31 * 86_400_000;
-const NODE_LIMITS = { budgetMs: 1000, retryWhile: () => false };
+const PROGRESS_TTL_MS = 31 * 86_400_000;
+const NODE_TIME_LIMITS = { budgetMs: 1000, retryWhile: () => false };
 const HOUR_MS = 3_600_000;
 
 interface ScanPass {
@@ -42,13 +42,13 @@ interface CurrentPass extends ScanPass {
 }
 
 /** The stored format. Later versions may add fields. */
-interface Progress {
+interface ScanProgress {
   readonly current?: CurrentPass | undefined;
   /** The latest complete pass. */
   readonly last?: ScanPass | undefined;
 }
 
-export interface Scan {
+export interface ScanStatus {
   /**
    * Lock and job names by tenant. Set only if one step covers the whole database; otherwise, read the names from the
    * indexes.
@@ -67,48 +67,48 @@ export async function advanceScan(
   context: TenantContext,
   stepIntervalMs: StepInterval,
   reservedRequests: number,
-): Promise<Scan> {
+): Promise<ScanStatus> {
   const { service, db } = context;
   const { scan: key } = sharedKeys(service);
-  const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
-  let progress: Progress = stored ?? {};
-  const isDue = () => nextStepAt(progress, stepIntervalMs) <= Date.now();
+  const storedProgress = readStoredObject<ScanProgress>(await awaitReply(db.redis.get(key)));
+  let progress: ScanProgress = storedProgress ?? {};
+  const isStepDue = () => nextStepAt(progress, stepIntervalMs) <= Date.now();
   // Claim the next steps only if there's stored progress. If there's none, the database may be small. A small database
   // needs no claim, because each caller scans it separately.
   if (
-    stored &&
-    !(isDue() && db.hasRequestBudget(reservedRequests + 1) && (await claimSteps(context, stored)))
+    storedProgress &&
+    !(isStepDue() && db.hasRequestBudget(reservedRequests + 1) && (await claimSteps(context, storedProgress)))
   )
-    return toScanStatus(stored, stepIntervalMs);
-  const keys: string[][] = [];
+    return toScanStatus(storedProgress, stepIntervalMs);
+  const keysPerStep: string[][] = [];
   const deadline = Date.now() + MAX_SCAN_MS;
   const nodeCount = db.lockStores.length;
   // Keep some of the request budget for reading the additional quorum nodes, but only after taking as many steps as
   // there are nodes. If those requests were reserved from the start, a large quorum would never be scanned.
-  const requestsForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
-  while (isDue() && Date.now() < deadline && db.hasRequestBudget(reservedRequests + requestsForNodes())) {
-    const step = await takeStep(context, progress);
-    keys.push(step.keys);
+  const requestsForNodes = () => (keysPerStep.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
+  while (isStepDue() && Date.now() < deadline && db.hasRequestBudget(reservedRequests + requestsForNodes())) {
+    const step = await takeScanStep(context, progress);
+    keysPerStep.push(step.keys);
     progress = step.progress;
     if (!progress.current) break;
   }
-  if (keys.length === 0) return toScanStatus(progress, stepIntervalMs);
+  if (keysPerStep.length === 0) return toScanStatus(progress, stepIntervalMs);
 
-  const namesByTenant = groupKeysByTenant(service, keys.flat());
-  const isSmallDatabase = !stored?.current && !progress.current && keys.length <= nodeCount;
+  const namesByTenant = groupKeysByTenant(service, keysPerStep.flat());
+  const isSmallDatabase = !storedProgress?.current && !progress.current && keysPerStep.length <= nodeCount;
   if (isSmallDatabase) {
-    if (stored) await awaitReply(db.redis.del(key)).catch(() => {});
+    if (storedProgress) await awaitReply(db.redis.del(key)).catch(() => {});
     return { ...toScanStatus(progress, stepIntervalMs), exact: namesByTenant };
   }
   try {
     // Store the names first, so progress never gets ahead of them.
     await storeScanResults(context, namesByTenant);
-    await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
+    await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: PROGRESS_TTL_MS }));
     return toScanStatus(progress, stepIntervalMs);
   } catch {
     // The database may be full or read-only. Fall back to the previous pass: its names are still stored, and the caller
     // shows their age.
-    return toScanStatus(stored ?? {}, stepIntervalMs);
+    return toScanStatus(storedProgress ?? {}, stepIntervalMs);
   }
 }
 
@@ -116,19 +116,19 @@ export async function advanceScan(
  * Each scan position has its own claim key, so a claim never needs releasing. A database error counts as a failed
  * claim, because that database couldn't store the results either.
  */
-async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
+async function claimSteps({ service, db }: TenantContext, { current, last }: ScanProgress): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};
   const key = `${sharedKeys(service).scan}:claim:${startedAt}:${steps}`;
   const claimReply = db.redis.set(key, "1", { nx: true, px: CLAIM_TTL_MS });
   return (await awaitReply(claimReply).catch(() => null)) !== null;
 }
 
-function nextStepAt({ current, last }: Progress, stepIntervalMs: StepInterval): number {
+function nextStepAt({ current, last }: ScanProgress, stepIntervalMs: StepInterval): number {
   if (current) return current.startedAt + (current.steps - BURST_STEPS) * stepIntervalMs;
   return last ? last.startedAt + last.steps * stepIntervalMs : 0;
 }
 
-function toScanStatus(progress: Progress, stepIntervalMs: StepInterval): Scan {
+function toScanStatus(progress: ScanProgress, stepIntervalMs: StepInterval): ScanStatus {
   const { last } = progress;
   const complete =
     last !== undefined &&
@@ -136,18 +136,18 @@ function toScanStatus(progress: Progress, stepIntervalMs: StepInterval): Scan {
   return { scannedAt: last?.startedAt, complete, nextAt: nextStepAt(progress, stepIntervalMs) };
 }
 
-async function takeStep(context: TenantContext, { current, last }: Progress) {
+async function takeScanStep(context: TenantContext, { current, last }: ScanProgress) {
   const { lockStores } = context.db;
-  const previous = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
-  const page = await scanNode(context, previous.node, previous.cursor);
+  const passSoFar = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
+  const page = await scanNode(context, passSoFar.node, passSoFar.cursor);
   // Every lock is on a majority of nodes, so a minority can be skipped.
-  const silent = previous.silent + (page ? 0 : 1);
+  const silent = passSoFar.silent + (page ? 0 : 1);
   if (silent > lockStores.length / 2)
     throw new Problem("unavailable", "Most quorum nodes are not responding.");
   const [cursor = "0", ...keys] = page ?? [];
-  const pass = { startedAt: previous.startedAt, steps: previous.steps + 1 };
-  const node = cursor === "0" ? previous.node + 1 : previous.node;
-  const progress: Progress =
+  const pass = { startedAt: passSoFar.startedAt, steps: passSoFar.steps + 1 };
+  const node = cursor === "0" ? passSoFar.node + 1 : passSoFar.node;
+  const progress: ScanProgress =
     node >= lockStores.length ? { last: pass } : { last, current: { ...pass, node, cursor, silent } };
   return { keys, progress };
 }
@@ -155,12 +155,12 @@ async function takeStep(context: TenantContext, { current, last }: Progress) {
 /** Returns the next cursor and the keys, or `undefined` if a quorum node fails. */
 function scanNode(
   { service, db }: TenantContext,
-  node: number,
+  nodeIndex: number,
   cursor: string,
 ): Promise<string[] | undefined> {
   // Lock record keys end with "}", and job record keys with "}:job".
   const pattern = `${service.options.namespace}[.:]*[}b]`;
-  const store = db.lockStores[node] ?? db.store;
+  const store = db.lockStores[nodeIndex] ?? db.store;
   if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_STEP, timeLimits());
-  return scanKeys(store, cursor, pattern, KEYS_PER_STEP, NODE_LIMITS).catch(() => undefined);
+  return scanKeys(store, cursor, pattern, KEYS_PER_STEP, NODE_TIME_LIMITS).catch(() => undefined);
 }

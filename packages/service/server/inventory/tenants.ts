@@ -1,24 +1,33 @@
 import { awaitReply } from "../instance/database.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
-import type { Scan } from "./scan.ts";
+import type { ScanStatus } from "./scan.ts";
 
 /** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
 export const MAX_TENANTS = 1000;
 /** Minimum time that an inactive tenant stays listed. The scan rediscovers it as long as it has locks or jobs. */
 const MIN_RETENTION_MS = 7 * 86_400_000;
 
-export interface Tenants {
+export interface TenantActivity {
   /** Each tenant's last activity time, or 0. Most recent first. */
   readonly activeAt: ReadonlyMap<string, number>;
   /** False if there are more tenants. */
   readonly complete: boolean;
 }
 
-export async function readTenants({ service, db }: TenantContext, { exact }: Scan): Promise<Tenants> {
-  const since = Date.now() - Math.max(MIN_RETENTION_MS, service.options.history.keepMs);
-  const range = { byScore: true, rev: true, withScores: true, offset: 0, count: MAX_TENANTS + 1 } as const;
+export async function readTenants(
+  { service, db }: TenantContext,
+  { exact }: ScanStatus,
+): Promise<TenantActivity> {
+  const activeSince = Date.now() - Math.max(MIN_RETENTION_MS, service.options.history.keepMs);
+  const rangeOptions = {
+    byScore: true,
+    rev: true,
+    withScores: true,
+    offset: 0,
+    count: MAX_TENANTS + 1,
+  } as const;
   const namesAndScores = await awaitReply(
-    db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", since, range),
+    db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", activeSince, rangeOptions),
   );
   const activeAt = new Map<string, number>();
   for (let i = 0; i < namesAndScores.length; i += 2)

@@ -20,16 +20,16 @@ export async function readRecordsAs(
   commands: CronCommands,
   request: Parameters<ReadRecords>[0],
 ): ReturnType<ReadRecords> {
-  const key = request.tasks.flatMap((task) => ("once" in task ? task.once : [])).find(mayBeRequestKey);
-  const getsOutline = request.results ? !canReadResponses(principal) : request.details;
-  if (key === undefined || !getsOutline) return commands.look(request, timeLimits());
+  const requestKey = request.tasks.flatMap((task) => ("once" in task ? task.once : [])).find(mayBeRequestKey);
+  const shouldOutlineResponse = request.results ? !canReadResponses(principal) : request.details;
+  if (requestKey === undefined || !shouldOutlineResponse) return commands.look(request, timeLimits());
 
   const reply = await commands.look({ ...request, results: true }, timeLimits());
   // Replace the result regardless of the record's state, because the record may still hold an earlier attempt's result.
   const records = reply.records.map((record) => {
     if (!record) return record;
-    const outline = summarizeResponse(key, record.result);
-    if (outline) return { ...record, result: JSON.stringify(outline) };
+    const responseOutline = summarizeResponse(requestKey, record.result);
+    if (responseOutline) return { ...record, result: JSON.stringify(responseOutline) };
     return request.results ? record : { ...record, result: null };
   });
   return { ...reply, records };

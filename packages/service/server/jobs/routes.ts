@@ -2,7 +2,7 @@ import type { Store } from "@holdfast/sdk";
 import { type CronCommands, jobStatus, missedTimes, storeCommands, taskLock } from "@holdfast/sdk/cron";
 import { type ForgetAsk, forgetKey } from "@holdfast/sdk/internal";
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
-import { audit } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit.ts";
 import { canAccessName, checkName } from "../accounts/permissions.ts";
 import type { Handlers, ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
@@ -10,7 +10,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { createRunLockInspector } from "../instance/run-locks.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { recordLocksInUse } from "../locks/record-usage.ts";
-import { unprocessable } from "../problem.ts";
+import { validationProblem } from "../problem.ts";
 import { readRecordsAs } from "./read-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
@@ -41,7 +41,8 @@ export const jobHandlers = {
   forgetKey: async (c, { body: { reason, ...request } }) => {
     checkName(c, taskLock(request));
     const state = await forgetKey(cronCommands(c), request as ForgetAsk, timeLimits());
-    if (state === "forgotten") audit(c, { action: "once-forgotten", target: taskLock(request), reason });
+    if (state === "forgotten")
+      recordAuditEntry(c, { action: "once-forgotten", target: taskLock(request), reason });
     return c.json({ state }, 200);
   },
   lookAtTasks: async (c, { body: { tasks, results, details = false } }) => {
@@ -49,7 +50,7 @@ export const jobHandlers = {
     // Each `once` key is treated as a separate job.
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
-      throw unprocessable([{ field: "tasks", detail: "must all belong to the same job." }]);
+      throw validationProblem([{ field: "tasks", detail: "must all belong to the same job." }]);
     return c.json(await readRecordsAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
   },
   job: async (c, { params: { job }, query: { limit } }) => {
@@ -82,7 +83,7 @@ export const jobHandlers = {
   removeJob: async (c, { params: { job } }) => {
     checkName(c, jobPrefix(job));
     const removed = (await cronCommands(c).removeJob?.({ job }, timeLimits())) ?? false;
-    if (removed) audit(c, { action: "job-removed", target: jobPrefix(job) });
+    if (removed) recordAuditEntry(c, { action: "job-removed", target: jobPrefix(job) });
     // Clear the job cache, or alerts and metrics will show the job until their next full read. Errors are ignored,
     // because that full read drops the job anyway.
     const { db, keys } = tenantContext(c);
@@ -92,12 +93,15 @@ export const jobHandlers = {
   runAgain: async (c, { params: { job }, body: { occurrence, ...request } }) => {
     const task = { job, occurrence };
     checkName(c, taskLock(task));
-    return c.json({ state: await reopen(c, task, request) }, 200);
+    return c.json({ state: await reopenOccurrence(c, task, request) }, 200);
   },
   runManyAgain: async (c, { body: { runs, ...request } }) => {
     for (const task of runs) checkName(c, taskLock(task));
-    const results = runs.map(async (task) => ({ ...task, state: await reopen(c, task, request) }));
-    return c.json({ runs: await Promise.all(results) } satisfies RunManyAgainAnswer, 200);
+    const reopenResults = runs.map(async (task) => ({
+      ...task,
+      state: await reopenOccurrence(c, task, request),
+    }));
+    return c.json({ runs: await Promise.all(reopenResults) } satisfies RunManyAgainAnswer, 200);
   },
 } satisfies Partial<Handlers>;
 
@@ -115,13 +119,13 @@ function jobPrefix(job: string): string {
   return taskLock({ job, occurrence: "" });
 }
 
-async function reopen(
+async function reopenOccurrence(
   c: ServiceContext,
   task: { readonly job: string; readonly occurrence: string },
   { force = false, reason }: { readonly force?: boolean | undefined; readonly reason?: string | undefined },
 ): Promise<RunManyAgainAnswer["runs"][number]["state"]> {
   const commands = cronCommands(c, tenantContext(c).db.store);
   const state = (await commands.reopen?.({ ...task, force }, timeLimits())) ?? "unknown";
-  if (state === "reopened") audit(c, { action: "job-reopened", target: taskLock(task), reason });
+  if (state === "reopened") recordAuditEntry(c, { action: "job-reopened", target: taskLock(task), reason });
   return state;
 }

@@ -2,7 +2,7 @@ import { HoldfastError, type Json, type Lease, LockTimeoutError } from "@holdfas
 import type { Claim } from "@holdfast/sdk/commands";
 import type { HeldLease } from "@holdfast/sdk/internal";
 import { inBackground } from "../background.ts";
-import { record } from "../history/record.ts";
+import { recordEvents } from "../history/record.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import { recordCaller } from "./callers.ts";
@@ -17,7 +17,7 @@ import { attemptEndedError, waitTimeoutProblem } from "./responses.ts";
  * @param callerRecorded - Resolves once the caller is recorded, if recording has started.
  * @returns the grant, or an empty response if the client disconnected.
  */
-export async function acquireWaiting(
+export async function acquireWithWait(
   c: ServiceContext,
   request: LockRequest,
   { attempt, owner }: Claim,
@@ -29,16 +29,16 @@ export async function acquireWaiting(
   // Stop waiting when the client disconnects, unless it knows the attempt ID and so may retry.
   const disconnectSignal = clientHasAttemptId ? undefined : c.req.raw.signal;
   const cancelController = new AbortController();
-  let contended = false;
+  let wasContended = false;
   const { locks, storeTime } = createWaitingLocks(c, owner, ({ type }) => {
     if (type !== "contended") return;
-    contended = true;
+    wasContended = true;
     if (!callerRecorded) void recordCaller(c, attempt, request);
   });
   const elapsedMs = () => Math.floor(performance.now() - c.get("arrivedAt"));
-  const contendedMs = () => (contended ? elapsedMs() : 0);
-  const recordEnd = (type: "timed-out" | "withdrawn") =>
-    record(
+  const contendedMs = () => (wasContended ? elapsedMs() : 0);
+  const recordWaitEnd = (type: "timed-out" | "withdrawn") =>
+    recordEvents(
       c,
       targets.map(({ name, kind, mode }) => ({ type, name, kind, mode, attempt, waitedMs: contendedMs() })),
     );
@@ -76,15 +76,15 @@ export async function acquireWaiting(
       throw error;
     }
     if (disconnectSignal?.aborted) {
-      recordEnd("withdrawn");
+      recordWaitEnd("withdrawn");
       return clientClosedResponse();
     }
     if (error instanceof LockTimeoutError) {
-      recordEnd("timed-out");
+      recordWaitEnd("timed-out");
       throw waitTimeoutProblem(request, error, storeTime());
     }
-    const hasEnded = error instanceof HoldfastError && error.code === "attempt-ended";
-    throw hasEnded ? attemptEndedError(targets[0].name, clientHasAttemptId) : error;
+    const hasAttemptEnded = error instanceof HoldfastError && error.code === "attempt-ended";
+    throw hasAttemptEnded ? attemptEndedError(targets[0].name, clientHasAttemptId) : error;
   }
 }
 

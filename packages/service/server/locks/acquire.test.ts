@@ -2,10 +2,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { FaultRequest } from "@holdfast/dev/gateway";
 import { expect, onTestFinished, test, vi } from "vitest";
 import {
-  AS_OPERATOR,
   expectProblem,
   newLock,
   newToken,
+  OPERATOR_REQUEST_INIT,
   sendAndWait,
   type TestResponse,
   testApp,
@@ -78,7 +78,7 @@ test("POST /v1/wake-ups returns 503 if the database is down, and 422 for an inva
 });
 
 async function listen(channel: string, signal?: AbortSignal) {
-  const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
+  const headers = { ...OPERATOR_REQUEST_INIT.headers, "content-type": "application/json" };
   const request = { method: "POST", headers, body: JSON.stringify({ channel }), ...(signal && { signal }) };
   const response = await service.app.request("/v1/wake-ups", request);
   const name = `${service.options().namespace}:${channel}`;

@@ -1,14 +1,14 @@
 import type { Claim } from "@holdfast/sdk/commands";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import { audit } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit.ts";
 import { checkName, checkTtl, requireScope } from "../accounts/permissions.ts";
-import { record } from "../history/record.ts";
+import { recordEvents } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
-import { acquireWaiting } from "./acquire-waiting.ts";
+import { acquireWithWait } from "./acquire-waiting.ts";
 import { extendCallerRecord, recordCaller } from "./callers.ts";
 import { hasAttemptId, newClaim, requireFullClaim } from "./claim.ts";
-import { connect } from "./connection.ts";
+import { connectToLockStore } from "./connection.ts";
 import { deliverLease } from "./delivery.ts";
 import {
   type AcquireAllBody,
@@ -48,25 +48,31 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
   const clientHasAttemptId = hasAttemptId(c, body);
   const shouldRecordCaller = c.var.principal.via === "jwt" || request.steals;
   const callerRecorded = shouldRecordCaller ? recordCaller(c, claim.attempt, request) : undefined;
-  // `acquireImmediately` returns undefined for locks in different hash slots. `acquireWaiting` then acquires them one at a
+  // `acquireImmediately` returns undefined for locks in different hash slots. `acquireWithWait` then acquires them one at a
   // time.
   const immediateResult = shouldWait
     ? undefined
     : await acquireImmediately(c, request, claim, callerRecorded);
-  const granted = immediateResult ?? (await acquireWaiting(c, request, claim, callerRecorded));
+  const granted = immediateResult ?? (await acquireWithWait(c, request, claim, callerRecorded));
   if (granted instanceof Response) return granted;
   // Finish recording the caller before responding. Watchers need that record to identify the holder, and so does a
   // server that checks who holds the lock before it accepts a save.
   await callerRecorded;
 
   const { ttlMs } = body;
-  const { rows, claim: grantedClaim, remainingMs, contendedMs: waitedMs, before = [] } = granted;
+  const {
+    rows,
+    claim: grantedClaim,
+    remainingMs,
+    contendedMs: waitedMs,
+    before: brokenEvents = [],
+  } = granted;
   if (remainingMs <= 0) throw attemptEndedError(name, clientHasAttemptId);
   // Refresh the caller record in two cases. If the request waited, the database may have lost the record in the
   // meantime. If a retry returned a lease that has been extended, the record has to last longer too.
   if ((!immediateResult && waitedMs > 0) || remainingMs > ttlMs)
     await extendCallerRecord(c, claim.attempt, remainingMs);
-  if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
+  if (brokenEvents.length > 0) recordAuditEntry(c, { action: "lock-stolen", target: name });
 
   const lease = leaseBody({ ...granted, mode, ttlMs, remainingMs });
   const { attempt } = claim;
@@ -74,7 +80,7 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
   const holderName = displayNameFromMetadata(body.metadata);
   const eventsOfType = (type: "acquired" | "withdrawn") =>
     rows.map((row) => ({ ...row, type, kind, mode, attempt, holderName, expiresAt, waitedMs }));
-  record(c, [...before, ...eventsOfType("acquired")]);
+  recordEvents(c, [...brokenEvents, ...eventsOfType("acquired")]);
   recordGrantUsage(
     c,
     rows.map((row) => row.name),
@@ -83,24 +89,24 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
   // After a disconnect, only a client that knows the attempt ID can retry and recover its lease.
   if (clientHasAttemptId) return c.json({ lease }, 200);
   return deliverLease(c, lease, async () => {
-    record(c, eventsOfType("withdrawn"));
-    await connect(c).commands.release(rows, grantedClaim, timeLimits());
+    recordEvents(c, eventsOfType("withdrawn"));
+    await connectToLockStore(c).commands.release(rows, grantedClaim, timeLimits());
   });
 }
 
 export const withdraw: Handler<"withdraw"> = async (c, { params: { name }, body }) => {
-  return cancel(c, singleLockRequest(name, body));
+  return cancelAttempt(c, singleLockRequest(name, body));
 };
 
 export const withdrawAll: Handler<"withdrawAll"> = async (c, { body }) => {
   for (const name of body.names) checkName(c, name);
-  return cancel(c, multiLockRequest(body));
+  return cancelAttempt(c, multiLockRequest(body));
 };
 
-async function cancel(c: ServiceContext, { body, targets }: LockRequest): Promise<Response> {
+async function cancelAttempt(c: ServiceContext, { body, targets }: LockRequest): Promise<Response> {
   const claim = await requireFullClaim(c, body);
-  await connect(c).commands.takeBack(targets, claim, toAttemptTerms(body), timeLimits());
-  record(
+  await connectToLockStore(c).commands.takeBack(targets, claim, toAttemptTerms(body), timeLimits());
+  recordEvents(
     c,
     targets.map(({ name, kind, mode }) => ({ type: "withdrawn", name, attempt: claim.attempt, kind, mode })),
   );

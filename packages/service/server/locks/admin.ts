@@ -1,15 +1,15 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import type { BreakAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import { audit } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit.ts";
 import { readActors } from "../history/held-leases.ts";
-import { catchUp } from "../history/processing.ts";
-import { type EventInput, record } from "../history/record.ts";
+import { catchUpOnHistory } from "../history/processing.ts";
+import { type EventInput, recordEvents } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { operationAttemptId } from "./claim.ts";
-import { connect, readHolders } from "./connection.ts";
+import { connectToLockStore, readHolders } from "./connection.ts";
 
 /**
  * A force release normally records one event per holder. With this many holders or more, it records a single event that
@@ -22,8 +22,9 @@ export const breakLock: Handler<"break"> = async (
   { params: { name }, body: { reason, attemptId, holder, fence } },
 ) => {
   const attempt = await operationAttemptId(c, attemptId);
-  const isTargetHolder = (candidate: Holder) =>
-    (holder === undefined || candidate.hash === holder) && (fence === undefined || candidate.fence === fence);
+  const isTargetHolder = (candidateHolder: Holder) =>
+    (holder === undefined || candidateHolder.hash === holder) &&
+    (fence === undefined || candidateHolder.fence === fence);
   const targetsOneHolder = holder !== undefined || fence !== undefined;
   const holdersBefore = await readHolders(c, name);
   // The store atomically checks that this holder still has the lock. Identify the holder by hash if possible, because
@@ -31,7 +32,12 @@ export const breakLock: Handler<"break"> = async (
   const holderSelector = targetsOneHolder
     ? (holdersBefore.find(isTargetHolder)?.hash ?? fence?.toString() ?? holder)
     : undefined;
-  const broken = await connect(c).commands.forceRelease(name, attempt, timeLimits(), holderSelector);
+  const broken = await connectToLockStore(c).commands.forceRelease(
+    name,
+    attempt,
+    timeLimits(),
+    holderSelector,
+  );
   const holdersAfter = await readHolders(c, name).catch(() => []);
   if (!broken)
     return c.json<BreakAnswer>({
@@ -41,16 +47,17 @@ export const breakLock: Handler<"break"> = async (
 
   // Count only holders that are actually gone, because a retried request succeeds without revoking any more leases.
   const revokedHolders = holdersBefore.filter(
-    (candidate) => isTargetHolder(candidate) && holdersAfter.every(({ hash }) => hash !== candidate.hash),
+    (candidateHolder) =>
+      isTargetHolder(candidateHolder) && holdersAfter.every(({ hash }) => hash !== candidateHolder.hash),
   );
   const recordsEachHolder = holdersBefore.length < MAX_HOLDER_EVENTS || targetsOneHolder;
-  record(
+  recordEvents(
     c,
     recordsEachHolder
       ? await brokenLeaseEvents(c, name, revokedHolders, reason)
       : { type: "broken", name, reason },
   );
-  audit(c, { action: "lock-broken", target: name, reason });
+  recordAuditEntry(c, { action: "lock-broken", target: name, reason });
   return c.json({ broken } satisfies BreakAnswer);
 };
 
@@ -63,7 +70,7 @@ async function brokenLeaseEvents(
   reason: string | undefined,
 ): Promise<EventInput[]> {
   const context = tenantContext(c);
-  await catchUp(context);
+  await catchUpOnHistory(context);
   const findActor = await readActors(context, [name]);
   return revokedHolders.map(({ hash, fence, metadata }) => {
     const holderName = displayNameFromMetadata(metadata) ?? findActor(name, hash);
@@ -73,7 +80,7 @@ async function brokenLeaseEvents(
 
 export const resize: Handler<"resize"> = async (c, { params: { name }, body: { permits, attemptId } }) => {
   const target = { name, kind: "semaphore", capacity: permits, weight: 1, mode: "shared" } as const;
-  await connect(c).commands.resize(target, await operationAttemptId(c, attemptId), timeLimits());
-  audit(c, { action: "semaphore-resized", target: name });
+  await connectToLockStore(c).commands.resize(target, await operationAttemptId(c, attemptId), timeLimits());
+  recordAuditEntry(c, { action: "semaphore-resized", target: name });
   return c.body(null, 204);
 };

@@ -3,7 +3,7 @@ import { raceTimeout } from "@holdfast/sdk/internal";
 import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
-import { awaitReply, readStored } from "../instance/database.ts";
+import { awaitReply, readStoredObject } from "../instance/database.ts";
 import { ROUND_TRIP_MS } from "../instance/limits.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { isOwnAttempt } from "./claim.ts";
@@ -35,7 +35,7 @@ export function recordCaller(
 ): Promise<void> {
   if (c.var.principal.via === "operator") return Promise.resolve();
   return updateCallerRecord(c, attempt, (key) =>
-    write(c, key, body.waitMs + body.ttlMs + RETENTION_MARGIN_MS, steals),
+    writeCallerRecord(c, key, body.waitMs + body.ttlMs + RETENTION_MARGIN_MS, steals),
   );
 }
 
@@ -46,10 +46,10 @@ export function recordCaller(
 export function extendCallerRecord(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;
   if (principal.via !== "jwt") return Promise.resolve();
-  const px = Math.ceil(remainingMs) + RETENTION_MARGIN_MS;
+  const ttlMs = Math.ceil(remainingMs) + RETENTION_MARGIN_MS;
   return updateCallerRecord(c, attempt, async (key) => {
-    const exists = await awaitReply(tenantContext(c).db.redis.pexpire(key, px));
-    if (!exists && (await isOwnAttempt(principal, attempt))) await write(c, key, px);
+    const recordExists = await awaitReply(tenantContext(c).db.redis.pexpire(key, ttlMs));
+    if (!recordExists && (await isOwnAttempt(principal, attempt))) await writeCallerRecord(c, key, ttlMs);
   });
 }
 
@@ -57,14 +57,19 @@ export function extendCallerRecord(c: ServiceContext, attempt: string, remaining
 async function updateCallerRecord(
   c: ServiceContext,
   attempt: string,
-  update: (key: string) => Promise<void>,
+  updateRecord: (key: string) => Promise<void>,
 ): Promise<void> {
-  const pendingUpdate = attemptHash(attempt).then((hash) => update(toKey(tenantContext(c), hash)));
+  const pendingUpdate = attemptHash(attempt).then((hash) => updateRecord(callerKey(tenantContext(c), hash)));
   inBackground(c)(pendingUpdate);
   await raceTimeout(systemClock, ROUND_TRIP_MS, pendingUpdate, undefined).catch(() => {});
 }
 
-async function write(c: ServiceContext, key: string, px: number, tookOver?: boolean): Promise<void> {
+async function writeCallerRecord(
+  c: ServiceContext,
+  key: string,
+  px: number,
+  tookOver?: boolean,
+): Promise<void> {
   const { id, label, user } = c.var.principal;
   const caller: Caller = { actor: label ?? id, user, tookOver: tookOver || undefined };
   await awaitReply(tenantContext(c).db.redis.set(key, JSON.stringify(caller), { px }));
@@ -75,15 +80,17 @@ export async function readCallers(
   hashes: readonly string[],
 ): Promise<Map<string, Caller>> {
   if (hashes.length === 0) return new Map();
-  const values = await awaitReply(context.db.redis.mget(...hashes.map((hash) => toKey(context, hash))));
+  const encodedCallers = await awaitReply(
+    context.db.redis.mget(...hashes.map((hash) => callerKey(context, hash))),
+  );
   return new Map(
     hashes.flatMap((hash, i) => {
-      const caller = readStored<Caller>(values[i]);
+      const caller = readStoredObject<Caller>(encodedCallers[i]);
       return typeof caller?.actor === "string" ? [[hash, caller as Caller] as const] : [];
     }),
   );
 }
 
-function toKey({ keys }: TenantContext, hash: string): string {
+function callerKey({ keys }: TenantContext, hash: string): string {
   return `${keys.callers}:${hash}`;
 }

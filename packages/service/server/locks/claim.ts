@@ -7,8 +7,8 @@ import type { ServiceContext } from "../instance/context.ts";
 import { clientOwner } from "../instance/nodes.ts";
 import { isElectionAttempt } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
-import { unprocessable } from "../problem.ts";
-import { check } from "../validate.ts";
+import { validationProblem } from "../problem.ts";
+import { parseOrThrow } from "../validate.ts";
 
 /** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 
@@ -25,11 +25,12 @@ export async function newClaim(c: ServiceContext, input: ClaimInput): Promise<Cl
 
 /** For clients that retry and cancel requests. These clients must send both the attempt ID and the owner token. */
 export async function requireFullClaim(c: ServiceContext, input: ClaimInput): Promise<Claim> {
-  const missing = [
+  const missingFields = [
     ...(hasAttemptId(c, input) ? [] : ["attemptId"]),
     ...(input.owner === undefined ? ["owner"] : []),
   ];
-  if (missing.length > 0) throw unprocessable(missing.map((field) => ({ field, detail: "is required." })));
+  if (missingFields.length > 0)
+    throw validationProblem(missingFields.map((field) => ({ field, detail: "is required." })));
   return newClaim(c, input);
 }
 
@@ -68,13 +69,16 @@ export function hasAttemptId(c: ServiceContext, { attemptId }: ClaimInput): bool
 function idempotencyKey(c: ServiceContext): string | undefined {
   const header = c.req.header("idempotency-key");
   if (header === undefined) return undefined;
-  return check(token, /^"(.*)"$/.exec(header)?.[1] ?? header, "Idempotency-Key");
+  return parseOrThrow(token, /^"(.*)"$/.exec(header)?.[1] ?? header, "Idempotency-Key");
 }
 
-function reconcileAttemptIds(inBody: string | undefined, inHeader: string | undefined): string | undefined {
-  if (inBody !== undefined && inHeader !== undefined && inBody !== inHeader)
-    throw unprocessable([{ field: "attemptId", detail: "does not match the Idempotency-Key header." }]);
-  return inBody ?? inHeader;
+function reconcileAttemptIds(
+  bodyAttemptId: string | undefined,
+  headerAttemptId: string | undefined,
+): string | undefined {
+  if (bodyAttemptId !== undefined && headerAttemptId !== undefined && bodyAttemptId !== headerAttemptId)
+    throw validationProblem([{ field: "attemptId", detail: "does not match the Idempotency-Key header." }]);
+  return bodyAttemptId ?? headerAttemptId;
 }
 
 /**
@@ -97,7 +101,7 @@ async function bindAttemptId(principal: Principal, attemptId: string): Promise<s
         : await shortHash(attemptId, 22))
     );
   if (attemptId.startsWith(prefix)) return attemptId;
-  throw unprocessable([{ field: "attemptId", detail: "belongs to a different API key or user." }]);
+  throw validationProblem([{ field: "attemptId", detail: "belongs to a different API key or user." }]);
 }
 
 /** Whether a user or API key made the attempt, rather than the operator or an SDK. */

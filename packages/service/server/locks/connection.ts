@@ -25,29 +25,31 @@ function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
 }
 
-export function connect(c: ServiceContext): StoreConnection {
+export function connectToLockStore(c: ServiceContext): StoreConnection {
   const { service, principal } = c.var;
   const connection = storeConnection(getLockStore(c), service.namespaceOf(principal), {
     onEvent: (event) => countQuorumEvent(service, event),
   });
   const commands = service.nodes ? withOwnerLimit(connection.commands) : connection.commands;
-  const outage = getOutageTracker(service);
+  const outageTracker = getOutageTracker(service);
   return {
     ...connection,
     commands: {
       ...commands,
       takeBack: (targets, claim, terms, runOptions) =>
-        outage.throttle(runOptions, (runOptions) => commands.takeBack(targets, claim, terms, runOptions)),
+        outageTracker.throttle(runOptions, (runOptions) =>
+          commands.takeBack(targets, claim, terms, runOptions),
+        ),
     },
   };
 }
 
 export async function readHolders(c: ServiceContext, name: string): Promise<InspectReply["holders"]> {
-  return (await connect(c).commands.inspect(name, MAX_HOLDERS, timeLimits())).holders;
+  return (await connectToLockStore(c).commands.inspect(name, MAX_HOLDERS, timeLimits())).holders;
 }
 
 export function createRequestLocks(c: ServiceContext): Locks {
-  return createLocksOver(connect(c), { waitUntil: inBackground(c) });
+  return createLocksOver(connectToLockStore(c), { waitUntil: inBackground(c) });
 }
 
 export interface WaitingLocks {
@@ -64,14 +66,14 @@ export interface WaitingLocks {
  * queue, so a slow reply from the store doesn't make a short wait fail.
  */
 export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
-  const { commands, subscribe } = connect(c);
+  const { commands, subscribe } = connectToLockStore(c);
   let clockOffsetMs: number | undefined;
-  async function send<T extends object>(
+  async function sendCommand<T extends object>(
     runOptions: RunOptions,
     command: (runOptions: RunOptions) => Promise<T>,
   ): Promise<T> {
     // Count this command against the request budget, so background work such as alert checks only uses what's left.
-    tenantContext(c).db.reserve(1);
+    tenantContext(c).db.reserveRequests(1);
     const sentAt = performance.now();
     const reply = await command(withMinimumTimeouts(runOptions));
     if ("serverNow" in reply) clockOffsetMs = Number(reply.serverNow) - sentAt;
@@ -80,9 +82,11 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
   const waitCommands: LockCommands = {
     ...commands,
     acquire: (target, claim, terms, mode, maxWaiters, runOptions) =>
-      send(runOptions, (runOptions) => commands.acquire(target, claim, terms, mode, maxWaiters, runOptions)),
+      sendCommand(runOptions, (runOptions) =>
+        commands.acquire(target, claim, terms, mode, maxWaiters, runOptions),
+      ),
     acquireAll: (names, claim, terms, runOptions) =>
-      send(runOptions, (runOptions) => commands.acquireAll(names, claim, terms, runOptions)),
+      sendCommand(runOptions, (runOptions) => commands.acquireAll(names, claim, terms, runOptions)),
   };
   return {
     locks: createLocksOver(

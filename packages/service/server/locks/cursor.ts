@@ -1,6 +1,6 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { base64url } from "jose";
-import { type Problem, unprocessable } from "../problem.ts";
+import { type Problem, validationProblem } from "../problem.ts";
 
 /**
  * Cursors for sorted lists. If the list is sorted by name, the cursor is the name of the page's last lock, so the next
@@ -18,13 +18,13 @@ export function isNameCursor(cursor: string): boolean {
   return cursor.startsWith(NAME_CURSOR_PREFIX);
 }
 
-export function findStartIndex(sorted: readonly { readonly name: string }[], cursor: string): number {
+export function findStartIndex(sortedLocks: readonly { readonly name: string }[], cursor: string): number {
   if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
-  const lastName = readName(cursor);
-  return sorted.findLastIndex(({ name }) => name <= lastName) + 1;
+  const lastName = decodeNameCursor(cursor);
+  return sortedLocks.findLastIndex(({ name }) => name <= lastName) + 1;
 }
 
-function readName(cursor: string): string {
+function decodeNameCursor(cursor: string): string {
   if (!isNameCursor(cursor)) throw invalidCursorProblem();
   try {
     return decodeName(
@@ -38,5 +38,7 @@ function readName(cursor: string): string {
 }
 
 export function invalidCursorProblem(): Problem {
-  return unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
+  return validationProblem([
+    { field: "cursor", detail: "must be the cursor returned with the previous page." },
+  ]);
 }

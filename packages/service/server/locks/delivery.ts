@@ -18,16 +18,20 @@ const DISCONNECT_DETECTION_MS = 40;
  * Some runtimes only detect a disconnect while sending. So after a long wait, this sends all but the last byte, pauses
  * briefly, and checks again. The client can't use the response without that byte.
  */
-export function deliverLease(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
+export function deliverLease(
+  c: ServiceContext,
+  lease: LeaseBody,
+  releaseLease: () => Promise<unknown>,
+): Response {
   const { signal } = c.req.raw;
   if (signal.aborted) {
-    inBackground(c)(release());
+    inBackground(c)(releaseLease());
     return clientClosedResponse();
   }
   const body = { lease };
   if (performance.now() - c.get("arrivedAt") < DISCONNECT_CHECK_AFTER_MS) return c.json(body, 200);
   const bytes = new TextEncoder().encode(JSON.stringify(body));
-  return c.body(delayLastByte(bytes, signal, inBackground(c), release), 200, {
+  return c.body(delayLastByte(bytes, signal, inBackground(c), releaseLease), 200, {
     "content-type": "application/json",
   });
 }
@@ -40,24 +44,27 @@ function delayLastByte(
   bytes: Uint8Array,
   signal: AbortSignal,
   waitUntil: (promise: Promise<unknown>) => void,
-  release: () => Promise<unknown>,
+  releaseLease: () => Promise<unknown>,
 ): ReadableStream<Uint8Array> {
-  const disconnected = new AbortController();
+  const disconnectController = new AbortController();
   return new ReadableStream<Uint8Array>({
     start(controller) {
       controller.enqueue(bytes.subarray(0, -1));
-      const finish = async () => {
-        await sleepUnlessAborted(DISCONNECT_DETECTION_MS, AbortSignal.any([signal, disconnected.signal]));
-        if (signal.aborted || disconnected.signal.aborted) {
-          await release();
+      const sendLastByte = async () => {
+        await sleepUnlessAborted(
+          DISCONNECT_DETECTION_MS,
+          AbortSignal.any([signal, disconnectController.signal]),
+        );
+        if (signal.aborted || disconnectController.signal.aborted) {
+          await releaseLease();
           return;
         }
         controller.enqueue(bytes.subarray(-1));
         controller.close();
       };
-      waitUntil(finish());
+      waitUntil(sendLastByte());
     },
-    cancel: () => disconnected.abort(),
+    cancel: () => disconnectController.abort(),
   });
 }
 
@@ -70,8 +77,8 @@ export async function unlessStopping<T>(c: ServiceContext, promise: Promise<T>):
   const { stopping: signal } = c.get("options");
   if (signal?.aborted) throw stoppingProblem();
   let removeListener = () => {};
-  const stopped = new Promise<never>((_, reject) => {
+  const shutdownRejection = new Promise<never>((_, reject) => {
     removeListener = onAbort(signal, () => reject(stoppingProblem()));
   });
-  return Promise.race([promise, stopped]).finally(removeListener);
+  return Promise.race([promise, shutdownRejection]).finally(removeListener);
 }

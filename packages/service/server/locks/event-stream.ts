@@ -7,7 +7,7 @@ import { sleepUnlessAborted } from "../timing.ts";
 /** Interval between keep-alives, because proxies close idle streams. */
 const KEEP_ALIVE_INTERVAL_MS = 15_000;
 /** Maximum events buffered for a client that isn't reading. */
-const MAX_UNSENT = 2000;
+const MAX_UNSENT_EVENTS = 2000;
 
 /** Server-sent events for one request. The stream never outlives the caller's token. */
 export interface EventStream {
@@ -16,8 +16,8 @@ export interface EventStream {
   end(): void;
   /** Events are buffered until `respond` is called, so the request can still fail until then. */
   send(event: string, data: string): void;
-  /** @param fn - The stream ends when this settles. */
-  respond(fn: () => Promise<unknown>): Response;
+  /** @param produceEvents - The stream ends when this settles. */
+  respond(produceEvents: () => Promise<unknown>): Response;
 }
 
 export function createEventStream(c: ServiceContext): EventStream {
@@ -31,14 +31,14 @@ export function createEventStream(c: ServiceContext): EventStream {
     stopSignal,
     end,
     send: (event, data) => send(event, data),
-    respond(fn) {
+    respond(produceEvents) {
       // Otherwise nginx buffers the events.
       c.header("x-accel-buffering", "no");
       return streamSSE(c, async (stream) => {
         stream.onAbort(end);
         let unsentCount = 0;
         send = (event, data) => {
-          if (++unsentCount > MAX_UNSENT) end();
+          if (++unsentCount > MAX_UNSENT_EVENTS) end();
           void stream.writeSSE({ event, data }).then(() => unsentCount--, end);
         };
         for (const [event, data] of bufferedEvents.splice(0)) send(event, data);
@@ -47,7 +47,7 @@ export function createEventStream(c: ServiceContext): EventStream {
           KEEP_ALIVE_INTERVAL_MS,
         );
         void sleepUnlessAborted(msUntilExpiry(c.var.principal), stopSignal).then(end);
-        await fn().finally(() => {
+        await produceEvents().finally(() => {
           clearInterval(keepAliveTimer);
           end();
         });

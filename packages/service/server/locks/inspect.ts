@@ -51,9 +51,9 @@ function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
 
 /** Without JWT issuers, this skips the holders, because the history already identifies them. */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
-  const hasUsers = context.service.options.jwt.length > 0;
+  const hasJwtIssuers = context.service.options.jwt.length > 0;
   const holdersAndWaiters = locks.flatMap(({ holders, waiters }) => [
-    ...(hasUsers ? holders : []),
+    ...(hasJwtIssuers ? holders : []),
     ...waiters,
   ]);
   const pendingCallers = readCallers(
@@ -64,9 +64,9 @@ function findCallers(context: TenantContext, locks: readonly Inspection[]): Prom
   return context.service.nodes ? pendingCallers.catch(() => new Map()) : pendingCallers;
 }
 
-export async function nodes(c: ServiceContext): Promise<Response> {
+export async function listNodes(c: ServiceContext): Promise<Response> {
   const { service, principal } = c.var;
-  const health = await service.nodes?.storeFor(inBackground(c)).health(service.namespaceOf(principal));
-  const nodeStatuses = (health ?? []).map((node) => ({ ...node, latencyMs: Math.round(node.latencyMs) }));
+  const nodeHealth = await service.nodes?.storeFor(inBackground(c)).health(service.namespaceOf(principal));
+  const nodeStatuses = (nodeHealth ?? []).map((node) => ({ ...node, latencyMs: Math.round(node.latencyMs) }));
   return c.json({ nodes: nodeStatuses } satisfies NodesBody, 200);
 }

@@ -4,42 +4,42 @@ import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
 import { attemptHash } from "../digest.ts";
-import { type EventInput, record } from "../history/record.ts";
+import { type EventInput, recordEvents } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
 import { extendCallerRecord } from "./callers.ts";
 import { claimForHeldLease, operationAttemptId } from "./claim.ts";
-import { connect, readHolders } from "./connection.ts";
+import { connectToLockStore, readHolders } from "./connection.ts";
 import { recordRenewals } from "./record-renewals.ts";
 import { leaseBody } from "./responses.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;
   checkTtl(c, ttlMs);
-  const { commands } = connect(c);
+  const { commands } = connectToLockStore(c);
   const claim = await claimForHeldLease(c, body);
   const [remainingMs = 0] = await commands.extend([{ ...claim, name, ttlMs }], timeLimits(ttlMs));
-  const details =
+  const leaseDetails =
     remainingMs > 0 ? await resolveLeaseDetails(c, name, claim, body.fence, body.mode) : undefined;
-  if (!details) {
-    record(c, { type: "lost", name, attempt: claim.attempt, fence: body.fence });
+  if (!leaseDetails) {
+    recordEvents(c, { type: "lost", name, attempt: claim.attempt, fence: body.fence });
     throw new LockLostError(name, body.fence ?? 0, "taken");
   }
   await recordRenewals(c, [{ name, attempt: claim.attempt, remainingMs }]);
   void extendCallerRecord(c, claim.attempt, remainingMs);
   const lease = leaseBody({
-    rows: [{ name, fence: details.fence }],
+    rows: [{ name, fence: leaseDetails.fence }],
     claim,
-    mode: details.mode,
+    mode: leaseDetails.mode,
     ttlMs,
     remainingMs,
   });
   if (waitedMs !== undefined)
-    record(c, {
-      ...wakeUpGrantEvent(name, claim, details.fence, waitedMs),
-      mode: details.mode,
+    recordEvents(c, {
+      ...wakeUpGrantEvent(name, claim, leaseDetails.fence, waitedMs),
+      mode: leaseDetails.mode,
       expiresAt: lease.expiresAt,
     });
   return c.json({ lease }, 200);
@@ -77,10 +77,11 @@ async function releaseLeases(
   // try of this call already released.
   const wasExpired = hasExpired();
   const claim = await claimForHeldLease(c, body);
-  const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
-  const released = await connect(c).commands.release(rows, claim, timeLimits());
-  const outcome = wasExpired || (!released && hasExpired()) ? "expired" : released ? "released" : "lost";
-  record(
+  const leasesToRelease = leases.map(({ name, fence = 0 }) => ({ name, fence }));
+  const wasReleased = await connectToLockStore(c).commands.release(leasesToRelease, claim, timeLimits());
+  const outcome =
+    wasExpired || (!wasReleased && hasExpired()) ? "expired" : wasReleased ? "released" : "lost";
+  recordEvents(
     c,
     leases.flatMap(({ name, fence }) => [
       ...(waitedMs !== undefined && fence !== undefined
@@ -101,16 +102,16 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   const { fence, mode } = body;
   const claim = await claimForHeldLease(c, body);
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
-  const reply = await connect(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
-  const event = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
+  const reply = await connectToLockStore(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
+  const eventFields = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
   const isModeCheck = fence === MODE_CHECK_FENCE;
   if (reply.status === "converted") {
-    if (!isModeCheck) record(c, { ...event, type: "converted", fence: reply.fence });
+    if (!isModeCheck) recordEvents(c, { ...eventFields, type: "converted", fence: reply.fence });
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);
   }
   if (reply.status === "refused")
     throw new Problem("other-readers", `${JSON.stringify(name)} has other readers or an active lock delay.`);
-  if (!isModeCheck) record(c, { ...event, type: "lost", fence });
+  if (!isModeCheck) recordEvents(c, { ...eventFields, type: "lost", fence });
   throw new LockLostError(name, fence, "taken");
 };
 
@@ -120,7 +121,7 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     checkTtl(c, ttlMs, `leases.${i}.ttlMs`);
   }
   await checkMinFence(c, leases);
-  const rows = await Promise.all(
+  const leasesToExtend = await Promise.all(
     leases.map(async ({ name, ttlMs, minFence, ...claimFields }) => ({
       ...(await claimForHeldLease(c, claimFields)),
       name,
@@ -129,28 +130,34 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     })),
   );
   const shortestTtlMs = Math.min(...leases.map(({ ttlMs }) => ttlMs));
-  const remainingMs = await connect(c).commands.extend(rows, timeLimits(shortestTtlMs));
+  const remainingMs = await connectToLockStore(c).commands.extend(leasesToExtend, timeLimits(shortestTtlMs));
   await recordRenewals(
     c,
-    rows.map(({ name, attempt }, i) => ({ name, attempt, remainingMs: remainingMs[i] ?? 0 })),
+    leasesToExtend.map(({ name, attempt }, i) => ({ name, attempt, remainingMs: remainingMs[i] ?? 0 })),
   );
   const maxRemainingByAttempt = new Map<string, number>();
-  for (const [i, { attempt }] of rows.entries())
+  for (const [i, { attempt }] of leasesToExtend.entries())
     maxRemainingByAttempt.set(
       attempt,
       Math.max(maxRemainingByAttempt.get(attempt) ?? 0, remainingMs[i] ?? 0),
     );
-  for (const [attempt, leftMs] of maxRemainingByAttempt)
-    if (leftMs > 0) void extendCallerRecord(c, attempt, leftMs);
+  for (const [attempt, leaseRemainingMs] of maxRemainingByAttempt)
+    if (leaseRemainingMs > 0) void extendCallerRecord(c, attempt, leaseRemainingMs);
   const now = Date.now();
-  record(
+  recordEvents(
     c,
     leases.flatMap(({ name, waitedMs }, i) => {
-      const attempt = rows[i]?.attempt;
-      const leftMs = remainingMs[i] ?? 0;
-      if (leftMs === 0) return { type: "lost", name, attempt } as const;
+      const attempt = leasesToExtend[i]?.attempt;
+      const leaseRemainingMs = remainingMs[i] ?? 0;
+      if (leaseRemainingMs === 0) return { type: "lost", name, attempt } as const;
       if (waitedMs === undefined) return [];
-      return { type: "acquired", name, attempt, waitedMs, expiresAt: Math.floor(now + leftMs) } as const;
+      return {
+        type: "acquired",
+        name,
+        attempt,
+        waitedMs,
+        expiresAt: Math.floor(now + leaseRemainingMs),
+      } as const;
     }),
   );
   return c.json({ remainingMs }, 200);
@@ -191,6 +198,10 @@ export const countDown: Handler<"countDown"> = async (
 ) => {
   // Without an attempt ID, the store only reads the latch.
   const attempt = n === 0 ? "" : await operationAttemptId(c, attemptId);
-  const remaining = await connect(c).commands.latch(name, { count, keepMs, attempt, n }, timeLimits());
+  const remaining = await connectToLockStore(c).commands.latch(
+    name,
+    { count, keepMs, attempt, n },
+    timeLimits(),
+  );
   return c.json({ remaining } satisfies CountDownAnswer, 200);
 };

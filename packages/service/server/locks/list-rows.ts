@@ -4,7 +4,7 @@ import { readActors } from "../history/held-leases.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 
-const byName = (a: LockSnapshot, b: LockSnapshot) => (a.name < b.name ? -1 : Number(a.name > b.name));
+const compareByName = (a: LockSnapshot, b: LockSnapshot) => (a.name < b.name ? -1 : Number(a.name > b.name));
 const heldSince = ({ holder }: LockSnapshot) => holder?.since ?? Number.POSITIVE_INFINITY;
 const expiryOf = ({ holder }: LockSnapshot) => holder?.expiresAt ?? Number.POSITIVE_INFINITY;
 /** Compares two times, which can both be infinite. */
@@ -13,16 +13,16 @@ const compareTimes = (a: number, b: number) => (a === b ? 0 : a - b);
 export const LOCK_COMPARATORS: Readonly<
   Record<"name" | "waiting" | "held" | "ends", (a: LockSnapshot, b: LockSnapshot) => number>
 > = {
-  name: byName,
+  name: compareByName,
   waiting: (a, b) =>
     countLiveWaiters(b) - countLiveWaiters(a) ||
     compareTimes(a.waitingSince ?? 0, b.waitingSince ?? 0) ||
-    byName(a, b),
-  held: (a, b) => compareTimes(heldSince(a), heldSince(b)) || byName(a, b),
-  ends: (a, b) => compareTimes(expiryOf(a), expiryOf(b)) || byName(a, b),
+    compareByName(a, b),
+  held: (a, b) => compareTimes(heldSince(a), heldSince(b)) || compareByName(a, b),
+  ends: (a, b) => compareTimes(expiryOf(a), expiryOf(b)) || compareByName(a, b),
 };
 
-export async function toRows(context: TenantContext, locks: readonly LockSnapshot[]): Promise<LockRow[]> {
+export async function toLockRows(context: TenantContext, locks: readonly LockSnapshot[]): Promise<LockRow[]> {
   const heldNames = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
   const findActor = await readActors(context, heldNames);
   return Promise.all(

@@ -15,7 +15,7 @@ import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { invalidCursorProblem, isNameCursor } from "./cursor.ts";
 import { toInspectionBodies } from "./inspect.ts";
-import { isSortedQuery, sortedLocks } from "./sorted-list.ts";
+import { isSortedQuery, listSortedLocks } from "./sorted-list.ts";
 
 /** How many requests each database needs to run one more scan and then read the locks. */
 const RESERVED_REQUESTS = 4;
@@ -32,11 +32,11 @@ const NAMES_PER_SCRIPT = 20;
  * Sorted requests use the shared scan, which may miss locks. Unsorted requests run their own scan, because they come
  * from the client's `list()`, which has no way to report that locks may be missing.
  */
-export const list: Handler<"list"> = async (c, { query }) => {
+export const listLocks: Handler<"list"> = async (c, { query }) => {
   const { prefix = "", cursor = "0", limit, details } = query;
   const context = tenantContext(c);
   if (isSortedQuery(query)) {
-    const page = await sortedLocks(c, query);
+    const page = await listSortedLocks(c, query);
     if (!details) return c.json(page, 200);
     const { inspections } = await readInspections(
       context,
@@ -52,9 +52,11 @@ export const list: Handler<"list"> = async (c, { query }) => {
   if (isNameCursor(cursor) || (cursor.includes(".") && !service.nodes)) throw invalidCursorProblem();
   const page = await scanPage(context, scanPrefix, cursor, limit);
   const names = page.names.filter((name) => canAccessName(principal, name));
-  const found = details ? await readInspections(context, names) : { locks: await readRows(context, names) };
+  const pageContents = details
+    ? await readInspections(context, names)
+    : { locks: await readLockRows(context, names) };
   const nextCursor = page.cursor === "0" ? undefined : page.cursor;
-  return c.json({ ...found, asOf: Date.now(), cursor: nextCursor } satisfies LockPageBody, 200);
+  return c.json({ ...pageContents, asOf: Date.now(), cursor: nextCursor } satisfies LockPageBody, 200);
 };
 
 /** Returns a prefix covering all names that are both requested and allowed, or `undefined` if there are none. */
@@ -69,32 +71,32 @@ async function scanPage(context: TenantContext, prefix: string, startCursor: str
   const namespace = context.service.namespaceOf(context);
   const names = new Set<string>();
   let cursor = startCursor;
-  let count = limit;
-  let scanned = 0;
+  let scanCount = limit;
+  let scannedKeyCount = 0;
   const { db } = context;
   const deadline = Date.now() + MAX_SCANNING_MS;
   do {
-    const page = await listNames(store, namespace, { prefix, cursor, limit: count }, timeLimits());
+    const page = await listNames(store, namespace, { prefix, cursor, limit: scanCount }, timeLimits());
     for (const name of page.names) names.add(name);
     cursor = page.cursor;
-    scanned += count;
+    scannedKeyCount += scanCount;
     if (cursor === "0" || names.size >= limit) break;
-    const needed = Math.ceil(((limit - names.size) * scanned) / names.size);
-    count = Math.min(needed, count * MAX_GROWTH_FACTOR, MAX_KEYS_PER_SCAN);
+    const estimatedKeysNeeded = Math.ceil(((limit - names.size) * scannedKeyCount) / names.size);
+    scanCount = Math.min(estimatedKeysNeeded, scanCount * MAX_GROWTH_FACTOR, MAX_KEYS_PER_SCAN);
   } while (Date.now() < deadline && db.hasRequestBudget(RESERVED_REQUESTS * db.lockStores.length));
   return { names: [...names], cursor };
 }
 
-async function readRows(context: TenantContext, names: readonly string[]): Promise<LockRow[]> {
+async function readLockRows(context: TenantContext, names: readonly string[]): Promise<LockRow[]> {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
   const batches = chunk(names, NAMES_PER_SCRIPT).map((batch) =>
     listNamedLocks(store, namespace, batch, timeLimits()),
   );
-  return (await Promise.all(batches)).flat().map(toRow);
+  return (await Promise.all(batches)).flat().map(toLockRow);
 }
 
-function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
+function toLockRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
   // Read the clock once, so `renewedAt` equals `since` for a lease that was never renewed.
   const clockOffsetMs = Date.now() - serverNow;
   const toLocal = (timestamp: number) => Math.max(0, Math.floor(timestamp + clockOffsetMs));
@@ -121,10 +123,13 @@ async function readInspections(context: TenantContext, names: readonly string[])
     return reply && reply.kind !== "unused" ? [toInspection(name, reply, Date.now())] : [];
   });
   const inspections = (await Promise.all(pendingInspections)).flat();
-  return { locks: inspections.map(summarize), inspections: await toInspectionBodies(context, inspections) };
+  return {
+    locks: inspections.map(inspectionToRow),
+    inspections: await toInspectionBodies(context, inspections),
+  };
 }
 
-function summarize({
+function inspectionToRow({
   name,
   kind = "mutex",
   capacity,

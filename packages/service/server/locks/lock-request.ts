@@ -11,10 +11,10 @@ import {
 } from "@holdfast/sdk/commands";
 import { mutex } from "@holdfast/sdk/internal";
 import type { routes } from "../../protocol/index.ts";
-import type { Input } from "../instance/context.ts";
+import type { HandlerInput } from "../instance/context.ts";
 
-export type AcquireBody = Input<typeof routes.acquire>["body"];
-export type AcquireAllBody = Input<typeof routes.acquireAll>["body"];
+export type AcquireBody = HandlerInput<typeof routes.acquire>["body"];
+export type AcquireAllBody = HandlerInput<typeof routes.acquireAll>["body"];
 
 /** A request for one lock of any kind or multiple mutexes (all or none). Only this file handles the differences. */
 export interface LockRequest {

@@ -9,27 +9,27 @@ const RETRY_INTERVAL_MS = 1000;
 
 /** During an outage, limits cleanup to one store request per second across all callers. */
 class OutageTracker {
-  #failures = 0;
-  #nextAt = 0;
+  #consecutiveFailures = 0;
+  #nextTryAt = 0;
 
   /** @throws HoldfastError `unavailable`, without sending a request, if the store was down within the last second. */
   async throttle<T>(options: RunOptions, fn: (options: RunOptions) => Promise<T>): Promise<T> {
-    if (this.#failures < FAILURE_THRESHOLD) return this.watch(() => fn(options));
+    if (this.#consecutiveFailures < FAILURE_THRESHOLD) return this.watch(() => fn(options));
     const now = performance.now();
-    if (now < this.#nextAt) throw new HoldfastError("unavailable", "the lock store is not responding.");
-    this.#nextAt = now + RETRY_INTERVAL_MS;
+    if (now < this.#nextTryAt) throw new HoldfastError("unavailable", "the lock store is not responding.");
+    this.#nextTryAt = now + RETRY_INTERVAL_MS;
     return this.watch(() => fn({ ...options, retryWhile: () => false }));
   }
 
   async watch<T>(fn: () => Promise<T>): Promise<T> {
     try {
       const result = await fn();
-      this.#failures = 0;
+      this.#consecutiveFailures = 0;
       return result;
     } catch (error) {
       if (hasCode(error, "unavailable")) {
-        this.#failures++;
-        this.#nextAt = performance.now() + RETRY_INTERVAL_MS;
+        this.#consecutiveFailures++;
+        this.#nextTryAt = performance.now() + RETRY_INTERVAL_MS;
       }
       throw error;
     }

@@ -27,55 +27,55 @@ interface Participants {
   readonly waiting: number;
 }
 
-interface Details extends Participants {
+interface LockDetails extends Participants {
   /** The record's version when these details were read. */
   readonly version: string;
   readonly callers: ReadonlyMap<string, Caller>;
 }
 
-const detailsCache = /* @__PURE__ */ mapPerService<Details>(5000);
+const detailsCache = /* @__PURE__ */ mapPerService<LockDetails>(5000);
 
-/** @param changed - Locks whose details must be reread even if cached. */
-export async function readStates(
+/** @param changedNames - Locks whose details must be reread even if cached. */
+export async function readLockStates(
   c: ServiceContext,
   names: readonly string[],
-  changed: ReadonlySet<string> = new Set(),
+  changedNames: ReadonlySet<string> = new Set(),
 ): Promise<LockStateBody[]> {
   const context = tenantContext(c);
   const locks = names.length === 0 ? [] : await readNamedLocks(context, names);
-  const inUse = locks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
-  const details = await findDetails(context, inUse, changed);
-  return names.map((name) => toState(name, details.get(name), c.var.principal));
+  const locksInUse = locks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
+  const detailsByName = await readLockDetails(context, locksInUse, changedNames);
+  return names.map((name) => toLockState(name, detailsByName.get(name), c.var.principal));
 }
 
-async function findDetails(
+async function readLockDetails(
   context: TenantContext,
   locks: readonly LockSnapshot[],
-  changed: ReadonlySet<string>,
+  changedNames: ReadonlySet<string>,
 ) {
   const cache = detailsCache(context.service);
-  const keyOf = (name: string) => `${context.tenant ?? ""} ${name}`;
+  const cacheKeyOf = (name: string) => `${context.tenant ?? ""} ${name}`;
   const cachedDetailsOf = (lock: LockSnapshot) => {
-    const details = cache.get(keyOf(lock.name));
-    return details?.version === versionOf(lock) && !changed.has(lock.name) ? details : undefined;
+    const details = cache.get(cacheKeyOf(lock.name));
+    return details?.version === recordVersionOf(lock) && !changedNames.has(lock.name) ? details : undefined;
   };
-  const detailsByName = new Map<string, Details>();
+  const detailsByName = new Map<string, LockDetails>();
   for (const lock of locks) {
     const details = cachedDetailsOf(lock);
     if (details && !mayBeMissingCaller(context, lock, details)) detailsByName.set(lock.name, details);
   }
   const uncachedLocks = locks.filter(({ name }) => !detailsByName.has(name));
-  const results = await Promise.all(
+  const participantsPerLock = await Promise.all(
     uncachedLocks.map(async (lock) => ({
       lock,
       ...(cachedDetailsOf(lock) ?? (await readParticipants(context, lock))),
     })),
   );
-  const allCallers = await readCallers(context, results.flatMap(hashesOf));
-  for (const { lock, ...participants } of results) {
+  const allCallers = await readCallers(context, participantsPerLock.flatMap(hashesOf));
+  for (const { lock, ...participants } of participantsPerLock) {
     const callers = new Map([...allCallers].filter(([hash]) => hashesOf(participants).includes(hash)));
-    const details = { ...participants, callers, version: versionOf(lock) };
-    cache.set(keyOf(lock.name), details);
+    const details = { ...participants, callers, version: recordVersionOf(lock) };
+    cache.set(cacheKeyOf(lock.name), details);
     detailsByName.set(lock.name, details);
   }
   return detailsByName;
@@ -89,7 +89,7 @@ async function findDetails(
 function mayBeMissingCaller(
   { service }: TenantContext,
   { holder }: LockSnapshot,
-  { holders, callers }: Details,
+  { holders, callers }: LockDetails,
 ): boolean {
   const mayBeUser = service.options.jwt.length > 0 && isBoundAttempt(holder?.attempt ?? "");
   return mayBeUser && holders.some(({ hash }) => !callers.has(hash));
@@ -98,7 +98,7 @@ function mayBeMissingCaller(
 const hashesOf = ({ holders, waiters }: Participants) => [...holders, ...waiters].map(({ hash }) => hash);
 
 /** Renewals don't change the version. */
-function versionOf({ lastFence, holders, holder, waiting, joinedAt }: LockSnapshot): string {
+function recordVersionOf({ lastFence, holders, holder, waiting, joinedAt }: LockSnapshot): string {
   return [
     lastFence,
     holders,
@@ -137,7 +137,7 @@ async function readParticipants(context: TenantContext, lock: LockSnapshot): Pro
 /** The fencing token is approximately the acquisition time in microseconds. */
 const grantedAt = (fence: number) => Math.floor(fence / 1000);
 
-function toState(name: string, details: Details | undefined, principal: Principal): LockStateBody {
+function toLockState(name: string, details: LockDetails | undefined, principal: Principal): LockStateBody {
   const { holders = [], waiters = [], waiting = 0, callers } = details ?? {};
   const withUser = <Participant extends { readonly hash: string }>(participant: Participant) => {
     const { actor, user, tookOver } = callers?.get(participant.hash) ?? {};

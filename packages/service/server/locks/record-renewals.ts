@@ -12,18 +12,18 @@ interface ExtendedLease {
 }
 
 export async function recordRenewals(c: ServiceContext, leases: readonly ExtendedLease[]): Promise<void> {
-  const held = leases.filter(({ remainingMs }) => remainingMs > 0);
-  const names = held.map(({ name }) => name);
+  const heldLeases = leases.filter(({ remainingMs }) => remainingMs > 0);
+  const names = heldLeases.map(({ name }) => name);
   if (!c.var.service.options.hasHistory) return recordLocksInUse(c, names);
   const context = tenantContext(c);
   const renewedBefore = await Promise.all(
-    held.map(async ({ name, attempt, remainingMs }) =>
+    heldLeases.map(async ({ name, attempt, remainingMs }) =>
       rememberRenewal(context, name, await attemptHash(attempt), remainingMs),
     ),
   );
-  const isRoutine = held.length === leases.length && !renewedBefore.includes(false);
-  c.set("onlyRenews", isRoutine);
-  recordLocksInUse(c, names, isRoutine ? ROUTINE_RECORD_INTERVAL_MS : undefined);
+  const isRoutineRenewal = heldLeases.length === leases.length && !renewedBefore.includes(false);
+  c.set("onlyRenews", isRoutineRenewal);
+  recordLocksInUse(c, names, isRoutineRenewal ? ROUTINE_RECORD_INTERVAL_MS : undefined);
 }
 
 /**

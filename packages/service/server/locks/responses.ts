@@ -51,19 +51,19 @@ export function lockBusyProblem(
   const { name } = request.targets[blocked] ?? request.targets[0];
   const quotedName = JSON.stringify(name);
   const retryHint = request.inQueue && retryInMs !== undefined && { retryInMs };
-  const extraMembers = { ...retryHint, storeTime, ...blockedBy(request, name) };
-  const state = { freeInMs, heldForMs, position: 0 };
+  const extraMembers = { ...retryHint, storeTime, ...blockedIndexField(request, name) };
+  const waitState = { freeInMs, heldForMs, position: 0 };
   if (status === "full")
     return heldProblem(
       "queue-full",
       `${place} other callers are already waiting for ${quotedName}.`,
-      state,
+      waitState,
       extraMembers,
     );
   return heldProblem(
     "held",
     `${quotedName} is not free; it was last granted ${heldForMs} ms ago.`,
-    state,
+    waitState,
     extraMembers,
   );
 }
@@ -75,11 +75,11 @@ export function waitTimeoutProblem(
 ): Problem {
   const isQueueFull =
     request.maxWaiters !== undefined && error.position === 0 && error.waitedMs < request.body.waitMs;
-  const extraMembers = { storeTime, ...blockedBy(request, error.lock) };
+  const extraMembers = { storeTime, ...blockedIndexField(request, error.lock) };
   return heldProblem(isQueueFull ? "queue-full" : "held", error.message, error, extraMembers);
 }
 
-function blockedBy({ body }: LockRequest, name: string) {
+function blockedIndexField({ body }: LockRequest, name: string) {
   return "names" in body && { blocked: Math.max(0, body.names.indexOf(name)) };
 }
 

@@ -5,12 +5,12 @@ import type { QueuedAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
-import { record } from "../history/record.ts";
+import { recordEvents } from "../history/record.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
 import { recordCaller } from "./callers.ts";
 import { hasAttemptId } from "./claim.ts";
-import { connect, readHolders } from "./connection.ts";
+import { connectToLockStore, readHolders } from "./connection.ts";
 import { type LockRequest, toAttemptTerms } from "./lock-request.ts";
 import { getOutageTracker } from "./outage.ts";
 import type { Granted } from "./responses.ts";
@@ -32,22 +32,22 @@ export async function acquireImmediately(
   const [{ name, kind, mode }] = targets;
   const { ttlMs } = body;
   const { attempt } = claim;
-  const { commands } = connect(c);
-  const stolenFrom = steals ? await readOtherHolders(c, name, attempt) : [];
+  const { commands } = connectToLockStore(c);
+  const previousHolders = steals ? await readOtherHolders(c, name, attempt) : [];
 
-  let tries = 0;
+  let sendCount = 0;
   // A store command that got no reply may still execute later, so cancel the attempt after responding to the client.
   const cancelLater = () =>
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
       Math.min(ttlMs, MAX_CANCEL_MS),
       [],
-      (run) => commands.takeBack(targets, claim, toAttemptTerms(body), run),
+      (cleanupOptions) => commands.takeBack(targets, claim, toAttemptTerms(body), cleanupOptions),
     );
-  const runOptions = { ...timeLimits(ttlMs), onSend: () => tries++ };
+  const runOptions = { ...timeLimits(ttlMs), onSend: () => sendCount++ };
   const reply = await getOutageTracker(c.get("service"))
     .watch(() => request.tryOnce(commands, claim, runOptions))
     .catch((error) => {
-      if (tries > 0) void cancelLater();
+      if (sendCount > 0) void cancelLater();
       throw error;
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
@@ -55,14 +55,14 @@ export async function acquireImmediately(
   // A failed quorum acquire can leave votes on some nodes, so cancel them. If the client knows the attempt ID, keep
   // them, because the client may retry with that ID.
   const hasLeftoverVotes = reply.status === "held" && reply.unsettled === true && !hasAttemptId(c, body);
-  if (!keepsAttempt && (tries > 1 || hasLeftoverVotes)) void cancelLater();
+  if (!keepsAttempt && (sendCount > 1 || hasLeftoverVotes)) void cancelLater();
 
   if (reply.status === "apart") return undefined;
   if (reply.status === "ended") throw attemptEndedError(name, hasAttemptId(c, body));
   if (reply.status === "queued") {
     await (callerRecorded ?? recordCaller(c, attempt, request));
     const holderName = displayNameFromMetadata(body.metadata);
-    if (inQueue?.waitedMs === 0) record(c, { type: "queued", name, kind, mode, attempt, holderName });
+    if (inQueue?.waitedMs === 0) recordEvents(c, { type: "queued", name, kind, mode, attempt, holderName });
     const { place: position, freeInMs, heldForMs, serverNow: storeTime } = reply;
     const queued = { position, hash: await attemptHash(attempt), freeInMs, heldForMs, storeTime };
     return c.json({ queued } satisfies QueuedAnswer, 202);
@@ -75,7 +75,7 @@ export async function acquireImmediately(
     remainingMs: reply.remainingMs,
     storeTime: reply.serverNow,
     contendedMs: inQueue?.waitedMs ?? 0,
-    before: stolenFrom.map((holder) => ({ ...holder, type: "broken", name, kind, reason: "stolen" })),
+    before: previousHolders.map((holder) => ({ ...holder, type: "broken", name, kind, reason: "stolen" })),
   };
 }
 

@@ -7,18 +7,18 @@ import type { Handler, ServiceContext } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { sleepUnlessAborted } from "../timing.ts";
-import { connect } from "./connection.ts";
+import { connectToLockStore } from "./connection.ts";
 import { createEventStream, type EventStream } from "./event-stream.ts";
-import { readStates } from "./read-states.ts";
+import { readLockStates } from "./read-states.ts";
 
 /**
  * Polling catches lease expirations and direct SDK calls, which aren't announced. Each read is billed as two commands.
  */
-export const READ_EVERY_MS = 15_000;
+export const POLL_INTERVAL_MS = 15_000;
 /** Minimum time between reads, however often a lock changes. */
 const MIN_READ_INTERVAL_MS = 200;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
-export const LIFETIME_MS = 600_000;
+export const STREAM_LIFETIME_MS = 600_000;
 /**
  * On Workers, the stream ends when fewer than this many requests remain in its budget, because a free-plan Worker can
  * make only 50 outgoing requests.
@@ -27,13 +27,13 @@ const REQUESTS_PER_READ = 10;
 
 /** `POST /v1/watch/once` */
 export const watchOnce: Handler<"watchOnce"> = async (c, { body: { names } }) =>
-  c.json({ states: await readStates(c, allowedNames(c, names)) } satisfies LockStatesBody, 200);
+  c.json({ states: await readLockStates(c, filterAllowedNames(c, names)) } satisfies LockStatesBody, 200);
 
 /** `POST /v1/watch`. Subscribes before reading so no change is missed. */
 export const watch: Handler<"watch"> = async (c, { body }) => {
   if (body.channel !== undefined) requireScope(c, "locks:acquire");
   const stream = createEventStream(c);
-  const watcher = new Watcher(c, allowedNames(c, body.names), stream);
+  const watcher = new LockStateWatcher(c, filterAllowedNames(c, body.names), stream);
   try {
     const [channel] = await Promise.all([forwardWakeUps(c, body.channel, stream), watcher.listen()]);
     await watcher.sendChanges();
@@ -46,22 +46,22 @@ export const watch: Handler<"watch"> = async (c, { body }) => {
 };
 
 /** Drops forbidden names instead of failing the whole list. */
-function allowedNames(c: ServiceContext, names: readonly string[]): string[] {
+function filterAllowedNames(c: ServiceContext, names: readonly string[]): string[] {
   return [...new Set(names)].filter((name) => canAccessName(c.var.principal, name));
 }
 
 /** Returns the channel if subscribed. Otherwise, waiters fall back to polling. */
 async function forwardWakeUps(c: ServiceContext, channel: string | undefined, stream: EventStream) {
-  const { subscribe } = connect(c);
+  const { subscribe } = connectToLockStore(c);
   if (channel === undefined || !subscribe) return undefined;
-  const forward = (message: string) => stream.send("wake-up", message);
-  const subscription = await subscribe(channel, forward, stream.stopSignal).catch(() => undefined);
+  const forwardWakeUp = (message: string) => stream.send("wake-up", message);
+  const subscription = await subscribe(channel, forwardWakeUp, stream.stopSignal).catch(() => undefined);
   void subscription?.closed.then(stream.end);
   return subscription && channel;
 }
 
-class Watcher {
-  readonly #c: ServiceContext;
+class LockStateWatcher {
+  readonly #context: ServiceContext;
   readonly #names: readonly string[];
   readonly #stream: EventStream;
   /** The last JSON sent, by lock name. */
@@ -71,19 +71,19 @@ class Watcher {
   #wakeController = new AbortController();
 
   constructor(c: ServiceContext, names: readonly string[], stream: EventStream) {
-    this.#c = c;
+    this.#context = c;
     this.#names = names;
     this.#stream = stream;
   }
 
   /** If history is disabled or the database rejects the subscription, only polling detects changes. */
   async listen(): Promise<void> {
-    const { service, keys } = tenantContext(this.#c);
+    const { service, keys } = tenantContext(this.#context);
     if (!service.options.hasHistory) return;
-    const watched = new Set(this.#names);
+    const watchedNames = new Set(this.#names);
     const onMessage = (message: string) => {
-      for (const name of parseAnnouncement(message) ?? watched)
-        if (watched.has(name)) this.#changedNames.add(name);
+      for (const name of parseAnnouncement(message) ?? watchedNames)
+        if (watchedNames.has(name)) this.#changedNames.add(name);
       if (this.#changedNames.size > 0) this.#wakeController.abort();
     };
     const { stopSignal, end } = this.#stream;
@@ -97,23 +97,23 @@ class Watcher {
     const changedNames = this.#changedNames;
     this.#changedNames = new Set();
     this.#wakeController = new AbortController();
-    for (const state of await readStates(this.#c, this.#names, changedNames)) {
-      const text = JSON.stringify(state);
-      if (this.#lastSentByName.get(state.name) !== text) this.#stream.send("state", text);
-      this.#lastSentByName.set(state.name, text);
+    for (const state of await readLockStates(this.#context, this.#names, changedNames)) {
+      const stateJson = JSON.stringify(state);
+      if (this.#lastSentByName.get(state.name) !== stateJson) this.#stream.send("state", stateJson);
+      this.#lastSentByName.set(state.name, stateJson);
     }
   }
 
   /** Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
-    const { db, onEvent, tenant } = tenantContext(this.#c);
+    const { db, onEvent, tenant } = tenantContext(this.#context);
     const { stopSignal, end } = this.#stream;
-    void sleepUnlessAborted(LIFETIME_MS, stopSignal).then(end);
+    void sleepUnlessAborted(STREAM_LIFETIME_MS, stopSignal).then(end);
     try {
       while (getRuntimeKey() !== "workerd" || db.hasRequestBudget(REQUESTS_PER_READ)) {
         await sleepUnlessAborted(MIN_READ_INTERVAL_MS, stopSignal);
         await sleepUnlessAborted(
-          READ_EVERY_MS - MIN_READ_INTERVAL_MS,
+          POLL_INTERVAL_MS - MIN_READ_INTERVAL_MS,
           AbortSignal.any([stopSignal, this.#wakeController.signal]),
         );
         if (stopSignal.aborted) return;

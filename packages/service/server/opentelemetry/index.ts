@@ -26,9 +26,20 @@ const REQUEST_BUCKET_SECONDS = [
  * The HTTP methods that the OpenTelemetry conventions list. Others are recorded as `_OTHER`, because clients can invent
  * methods, and each one would create a new metric series.
  */
-const METHODS = ["CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "QUERY", "TRACE"];
+const KNOWN_HTTP_METHODS = [
+  "CONNECT",
+  "DELETE",
+  "GET",
+  "HEAD",
+  "OPTIONS",
+  "PATCH",
+  "POST",
+  "PUT",
+  "QUERY",
+  "TRACE",
+];
 /** The `sampled` and `random` flags, the only ones defined in W3C Trace Context Level 2. */
-const KNOWN_FLAGS = 0b11;
+const KNOWN_TRACE_FLAGS = 0b11;
 const HOLD_BUCKET_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 3600];
 
 /**
@@ -52,47 +63,51 @@ export function openTelemetry({ meter, tracer }: OpenTelemetryOptions): (event: 
 }
 
 function createMetricsRecorder(meter: Meter): (event: ServiceEvent) => void {
-  const secondsHistogram = (name: string, description: string, bounds: number[]) =>
-    meter.createHistogram(name, { unit: "s", description, advice: { explicitBucketBoundaries: bounds } });
-  const requests = secondsHistogram(
+  const secondsHistogram = (name: string, description: string, bucketBounds: number[]) =>
+    meter.createHistogram(name, {
+      unit: "s",
+      description,
+      advice: { explicitBucketBoundaries: bucketBounds },
+    });
+  const requestDurations = secondsHistogram(
     "http.server.request.duration",
     "Duration of HTTP server requests.",
     REQUEST_BUCKET_SECONDS,
   );
-  const waits = secondsHistogram(
+  const waitDurations = secondsHistogram(
     "holdfast.lock.wait.duration",
     "Time spent waiting for locks.",
     REQUEST_BUCKET_SECONDS,
   );
-  const holds = secondsHistogram(
+  const holdDurations = secondsHistogram(
     "holdfast.lock.hold.duration",
     "How long leases were held.",
     HOLD_BUCKET_SECONDS,
   );
-  const events = meter.createCounter("holdfast.lock.events", {
+  const eventCounter = meter.createCounter("holdfast.lock.events", {
     unit: "{event}",
     description: "Lock events.",
   });
-  const failures = meter.createCounter("holdfast.trouble", {
+  const failureCounter = meter.createCounter("holdfast.trouble", {
     unit: "{failure}",
     description: "Database failures.",
   });
   return (event) => {
-    if (event.type === "request") requests.record(event.durationMs / 1000, requestAttributes(event));
-    else if (event.type === "trouble") failures.add(1, { "holdfast.during": event.during });
+    if (event.type === "request") requestDurations.record(event.durationMs / 1000, requestAttributes(event));
+    else if (event.type === "trouble") failureCounter.add(1, { "holdfast.during": event.during });
     else if (event.type === "lock") {
       const { type, kind = "mutex", waitedMs, heldMs } = event.event;
       const attributes = { "holdfast.event": type, "holdfast.kind": kind, ...tenantAttributes(event) };
-      events.add(1, attributes);
-      if (heldMs !== undefined) holds.record(heldMs / 1000, attributes);
-      else if (waitedMs !== undefined) waits.record(waitedMs / 1000, attributes);
+      eventCounter.add(1, attributes);
+      if (heldMs !== undefined) holdDurations.record(heldMs / 1000, attributes);
+      else if (waitedMs !== undefined) waitDurations.record(waitedMs / 1000, attributes);
     }
   };
 }
 
 function recordSpan(tracer: Tracer, event: RequestEvent): void {
   const { at, durationMs, method, route, status, name, principal } = event;
-  const isKnownMethod = METHODS.includes(method);
+  const isKnownMethod = KNOWN_HTTP_METHODS.includes(method);
   const span = tracer.startSpan(
     `${isKnownMethod ? method : "HTTP"} ${route}`,
     {
@@ -105,7 +120,7 @@ function recordSpan(tracer: Tracer, event: RequestEvent): void {
         ...(principal !== undefined && { "enduser.id": principal }),
       },
     },
-    findParent(event),
+    findParentContext(event),
   );
   if (status >= 500) span.setStatus({ code: SpanStatusCode.ERROR });
   span.end(at);
@@ -114,7 +129,7 @@ function recordSpan(tracer: Tracer, event: RequestEvent): void {
 function requestAttributes(event: RequestEvent): Attributes {
   const { method, route, scheme, status, code } = event;
   return {
-    "http.request.method": METHODS.includes(method) ? method : "_OTHER",
+    "http.request.method": KNOWN_HTTP_METHODS.includes(method) ? method : "_OTHER",
     "http.route": route,
     "http.response.status_code": status,
     "url.scheme": scheme,
@@ -127,13 +142,13 @@ function tenantAttributes({ tenant }: { readonly tenant?: string | undefined }):
   return tenant === undefined ? {} : { "holdfast.tenant": tenant };
 }
 
-function findParent({ traceparent }: RequestEvent): Context {
+function findParentContext({ traceparent }: RequestEvent): Context {
   const [, traceId, spanId, flags] = traceparent?.split("-") ?? [];
   if (!traceId || !spanId || !flags) return ROOT_CONTEXT;
   return trace.setSpanContext(ROOT_CONTEXT, {
     traceId,
     spanId,
-    traceFlags: Number.parseInt(flags, 16) & KNOWN_FLAGS,
+    traceFlags: Number.parseInt(flags, 16) & KNOWN_TRACE_FLAGS,
     isRemote: true,
   });
 }

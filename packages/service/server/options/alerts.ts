@@ -58,7 +58,7 @@ const KNOWN_SETTINGS = [
 ];
 
 /** @throws Problem `misconfigured`. The message omits webhook URLs because they're secret. */
-export function checkAlerts(alerts: AlertsOptions | undefined): void {
+export function checkAlertsOptions(alerts: AlertsOptions | undefined): void {
   if (alerts === undefined) return;
   const unknownSetting = Object.keys(alerts).find((name) => !KNOWN_SETTINGS.includes(name));
   if (unknownSetting !== undefined)
@@ -71,8 +71,11 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
       `${OPTION_LABEL}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
     );
   for (const name of ["heldMs", "waitedMs"] as const) {
-    const ms = alerts[name] ?? MIN_THRESHOLD_MS;
-    if (ms !== false && !(Number.isInteger(ms) && ms >= MIN_THRESHOLD_MS && ms <= MAX_THRESHOLD_MS))
+    const thresholdMs = alerts[name] ?? MIN_THRESHOLD_MS;
+    if (
+      thresholdMs !== false &&
+      !(Number.isInteger(thresholdMs) && thresholdMs >= MIN_THRESHOLD_MS && thresholdMs <= MAX_THRESHOLD_MS)
+    )
       throw misconfigured(
         `${OPTION_LABEL}: ${name} must be an integer from ${MIN_THRESHOLD_MS} to ${MAX_THRESHOLD_MS}, or false.`,
       );
@@ -83,8 +86,8 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
   }
 }
 
-function findWebhookProblem({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
-  const url = parseUrl(text);
+function findWebhookProblem({ url: urlText, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
+  const url = parseUrl(urlText);
   if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
   if (url.username !== "" || url.password !== "") return "must not have a username or password in its URL";
   if (!allowInside && isPrivateHost(url.hostname))
@@ -104,9 +107,9 @@ const SECRET_PREFIX = "whsec_";
  * versions of this service used, and its base64-decoded bytes, which Standard Webhooks always uses.
  */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
-  const encoded = secret.startsWith(SECRET_PREFIX) ? secret.slice(SECRET_PREFIX.length) : secret;
-  const decoded = fromBase64(encoded);
-  return secret.startsWith(SECRET_PREFIX) ? decoded : [new TextEncoder().encode(secret), ...decoded];
+  const base64Secret = secret.startsWith(SECRET_PREFIX) ? secret.slice(SECRET_PREFIX.length) : secret;
+  const decodedKeys = fromBase64(base64Secret);
+  return secret.startsWith(SECRET_PREFIX) ? decodedKeys : [new TextEncoder().encode(secret), ...decodedKeys];
 }
 
 function fromBase64(text: string): Uint8Array<ArrayBuffer>[] {

@@ -17,7 +17,7 @@ const prefixTemplate = z
     "can't contain braces except in the {sub} placeholder, which must be followed by a separator such as : or /",
   );
 
-const issuer = z
+const issuerSchema = z
   .strictObject({
     issuer: z.string().min(1).max(512),
     name: z
@@ -67,20 +67,27 @@ const issuer = z
   })
   .transform((config) => ({ ...config, name: config.name ?? parseHost(config.issuer) }));
 
-const issuers = z
-  .array(issuer)
-  .refine((list) => areUnique(list.map((config) => config.issuer)), "must not contain duplicate issuers")
-  .refine((list) => areUnique(list.map((config) => config.name)), "must not contain duplicate names");
+const issuersSchema = z
+  .array(issuerSchema)
+  .refine(
+    (configs) => areUnique(configs.map((config) => config.issuer)),
+    "must not contain duplicate issuers",
+  )
+  .refine((configs) => areUnique(configs.map((config) => config.name)), "must not contain duplicate names");
 
 /** @throws Problem `misconfigured`, naming the invalid option but not its value. */
-export function checkIssuers(input: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
-  const max = maxTenantLength(namespace);
-  const hasValidTenantLengths = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
-    [tenant, ...tenants].every((text) => text.length <= max);
-  const schema = issuers.refine((list) => list.every(hasValidTenantLengths), {
-    message: `tenant names must be at most ${max} characters long with this namespace`,
+export function checkIssuers(
+  input: unknown,
+  optionName: string,
+  namespace: string,
+): readonly CheckedIssuer[] {
+  const maxLength = maxTenantLength(namespace);
+  const hasValidTenantLengths = ({ tenant = "", tenants = [] }: z.output<typeof issuerSchema>) =>
+    [tenant, ...tenants].every((tenantName) => tenantName.length <= maxLength);
+  const schema = issuersSchema.refine((configs) => configs.every(hasValidTenantLengths), {
+    message: `tenant names must be at most ${maxLength} characters long with this namespace`,
   });
-  return checkOption(schema, input, option) as readonly CheckedIssuer[];
+  return checkOption(schema, input, optionName) as readonly CheckedIssuer[];
 }
 
 /** Keys must be fetched securely, or an attacker could replace them. */

@@ -4,7 +4,7 @@ import { z } from "@hono/zod-openapi";
 import type { Scope } from "../../protocol/index.ts";
 import { misconfigured } from "../problem.ts";
 import { checkOption } from "../validate.ts";
-import { type AlertsOptions, checkAlerts } from "./alerts.ts";
+import { type AlertsOptions, checkAlertsOptions } from "./alerts.ts";
 import type { ServiceEvent } from "./events.ts";
 import { type CheckedIssuer, checkIssuers, type JwtIssuer } from "./jwt.ts";
 
@@ -104,12 +104,12 @@ const keyCacheMsSchema = z.int().min(0).max(600_000).default(30_000);
 /** @throws Problem `misconfigured`, naming the missing or invalid option. */
 export function checkOptions(options: LockServiceOptions): CheckedOptions {
   const { redis, namespace = "holdfast", operatorKey, allowedOrigins = [] } = options;
-  const missing = [
+  const missingOptions = [
     ...(redis?.url ? [] : [OPTION_NAMES.url]),
     ...(redis?.token ? [] : [OPTION_NAMES.token]),
     ...(operatorKey ? [] : [OPTION_NAMES.operatorKey]),
   ];
-  if (missing.length > 0) throw misconfigured(`${missing.join(", ")} must be set.`);
+  if (missingOptions.length > 0) throw misconfigured(`${missingOptions.join(", ")} must be set.`);
   if (!/^[\x21-\x7e]+$/.test(operatorKey ?? ""))
     throw misconfigured(
       `${OPTION_NAMES.operatorKey} must contain only printable ASCII characters, with no spaces.`,
@@ -118,7 +118,7 @@ export function checkOptions(options: LockServiceOptions): CheckedOptions {
     throw misconfigured(
       `${OPTION_NAMES.allowedOrigins} contains an invalid origin. Use the form https://app.example, with no path, wildcard, or trailing slash.`,
     );
-  checkAlerts(options.alerts);
+  checkAlertsOptions(options.alerts);
   return {
     ...options,
     namespace,

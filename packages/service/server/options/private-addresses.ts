@@ -7,7 +7,7 @@ const PRIVATE_HOSTNAME_PATTERN =
   /(?:^|\.)(?:localhost|local|localdomain|internal|intranet|private|corp|home|lan|home\.arpa|test|invalid|example|onion)$/;
 
 /** All non-public ranges (RFC 6890 and its registry). */
-const PRIVATE_IPV4_RANGES: readonly (readonly [from: string, bits: number])[] = [
+const PRIVATE_IPV4_RANGES: readonly (readonly [networkAddress: string, prefixBits: number])[] = [
   ["0.0.0.0", 8],
   ["10.0.0.0", 8],
   ["100.64.0.0", 10],
@@ -32,43 +32,47 @@ const PRIVATE_IPV4_RANGES: readonly (readonly [from: string, bits: number])[] = 
 export function isPrivateHost(host: string): boolean {
   const name = host.toLowerCase().replace(/\.$/, "");
   if (/^\[.*\]$/.test(name) || name.includes(":")) return isPrivateIpv6(name.replace(/^\[|\]$/g, ""));
-  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isPrivateIpv4(toNumber(name));
+  if (/^\d+\.\d+\.\d+\.\d+$/.test(name)) return isPrivateIpv4(ipv4ToNumber(name));
   return !name.includes(".") || PRIVATE_HOSTNAME_PATTERN.test(name);
 }
 
-function toNumber(ipv4: string): number {
-  return ipv4.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
+function ipv4ToNumber(ipv4: string): number {
+  return ipv4.split(".").reduce((sum, octet) => sum * 256 + Number(octet), 0);
 }
 
 function isPrivateIpv4(address: number): boolean {
-  return PRIVATE_IPV4_RANGES.some(([from, bits]) => {
-    const size = 2 ** (32 - bits);
-    return Math.floor(address / size) === Math.floor(toNumber(from) / size);
+  return PRIVATE_IPV4_RANGES.some(([networkAddress, prefixBits]) => {
+    const rangeSize = 2 ** (32 - prefixBits);
+    return Math.floor(address / rangeSize) === Math.floor(ipv4ToNumber(networkAddress) / rangeSize);
   });
 }
 
 function isPrivateIpv6(address: string): boolean {
   const url = parseUrl(`http://[${address.replace(/%.*$/, "")}]`);
   if (url === undefined) return true;
-  const parts = splitAddress(url.hostname.slice(1, -1));
-  const [a = 0, b = 0, c = 0] = parts;
-  const embedsPrivateIpv4 = (high = 0, low = 0) => isPrivateIpv4(high * 65_536 + low);
+  const groups = parseIpv6Groups(url.hostname.slice(1, -1));
+  const [firstGroup = 0, secondGroup = 0, thirdGroup = 0] = groups;
+  const embedsPrivateIpv4 = (highGroup = 0, lowGroup = 0) => isPrivateIpv4(highGroup * 65_536 + lowGroup);
   // Embedded IPv4 addresses: mapped, translated, and 6to4.
-  if (parts.slice(0, 5).every((part) => part === 0) && parts[5] === 0xffff)
-    return embedsPrivateIpv4(parts[6], parts[7]);
-  if (a === 0x64 && b === 0xff9b && parts.slice(2, 6).every((part) => part === 0))
-    return embedsPrivateIpv4(parts[6], parts[7]);
-  if (a === 0x2002) return embedsPrivateIpv4(b, c);
+  if (groups.slice(0, 5).every((group) => group === 0) && groups[5] === 0xffff)
+    return embedsPrivateIpv4(groups[6], groups[7]);
+  if (firstGroup === 0x64 && secondGroup === 0xff9b && groups.slice(2, 6).every((group) => group === 0))
+    return embedsPrivateIpv4(groups[6], groups[7]);
+  if (firstGroup === 0x2002) return embedsPrivateIpv4(secondGroup, thirdGroup);
   // Otherwise, only global unicast is public, excluding the protocol assignment and documentation ranges.
-  const isGlobal = (a & 0xe000) === 0x2000;
-  return !isGlobal || (a === 0x2001 && (b < 0x200 || b === 0xdb8)) || (a === 0x3fff && b < 0x1000);
+  const isGlobalUnicast = (firstGroup & 0xe000) === 0x2000;
+  return (
+    !isGlobalUnicast ||
+    (firstGroup === 0x2001 && (secondGroup < 0x200 || secondGroup === 0xdb8)) ||
+    (firstGroup === 0x3fff && secondGroup < 0x1000)
+  );
 }
 
 /** @param address - In URL form: hexadecimal, with no zone. */
-function splitAddress(address: string): number[] {
+function parseIpv6Groups(address: string): number[] {
   const [head = "", tail = ""] = address.split("::");
-  const parseGroups = (part: string) =>
-    part === "" ? [] : part.split(":").map((hex) => Number.parseInt(hex, 16));
-  const [front, back] = [parseGroups(head), parseGroups(tail)];
-  return [...front, ...Array<number>(8 - front.length - back.length).fill(0), ...back];
+  const parseGroups = (groupsText: string) =>
+    groupsText === "" ? [] : groupsText.split(":").map((hex) => Number.parseInt(hex, 16));
+  const [headGroups, tailGroups] = [parseGroups(head), parseGroups(tail)];
+  return [...headGroups, ...Array<number>(8 - headGroups.length - tailGroups.length).fill(0), ...tailGroups];
 }

@@ -4,12 +4,12 @@ import { type AllJobs, hasFailed, JOBS_REFRESH_INTERVALS, readJobs } from "../in
 import { countLiveWaiters, isElectionLock, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
-import type { Scan } from "../inventory/scan.ts";
+import type { ScanStatus } from "../inventory/scan.ts";
 import type { Principal } from "../options/options.ts";
 import { formatMetricFamily, formatSample } from "../prometheus.ts";
 import { canAccessJob } from "./stuck.ts";
 
-const HELP = {
+const GAUGE_HELP_TEXTS = {
   holdfast_locks_held: "Locks that are currently held.",
   holdfast_locks_waiting: "Callers waiting for locks, excluding stale (disconnected or timed-out) waiters.",
   holdfast_locks_unchecked_queues:
@@ -30,15 +30,19 @@ const HELP = {
     "Time since the full job list was last read. New failures are counted immediately.",
 } as const;
 
-type GaugeValues = Partial<Record<keyof typeof HELP, number>>;
+type GaugeValues = Partial<Record<keyof typeof GAUGE_HELP_TEXTS, number>>;
 
-interface Gauges {
+interface TenantGauges {
   readonly tenant: string;
   readonly values: GaugeValues;
 }
 
 /** Unreadable data is reported as incomplete. */
-export async function readGauges(context: TenantContext, principal: Principal, scan: Scan): Promise<Gauges> {
+export async function readGauges(
+  context: TenantContext,
+  principal: Principal,
+  scan: ScanStatus,
+): Promise<TenantGauges> {
   const [lockGauges, jobGauges] = await Promise.all([
     readLocks(context, scan, "oldest").then(
       (locks) => measureLocks(locks, principal),
@@ -84,12 +88,12 @@ function secondsSince(at: number): number {
   return Math.max(0, Date.now() - at) / 1000;
 }
 
-export function formatGauges(tenants: readonly Gauges[]): string {
-  const families = (Object.keys(HELP) as (keyof GaugeValues)[]).map((name) => {
-    const samples = tenants.flatMap(({ tenant, values }) =>
+export function formatGauges(tenantGauges: readonly TenantGauges[]): string {
+  const metricFamilies = (Object.keys(GAUGE_HELP_TEXTS) as (keyof GaugeValues)[]).map((name) => {
+    const samples = tenantGauges.flatMap(({ tenant, values }) =>
       values[name] === undefined ? [] : [formatSample(name, { tenant }, values[name])],
     );
-    return formatMetricFamily(name, "gauge", HELP[name], samples);
+    return formatMetricFamily(name, "gauge", GAUGE_HELP_TEXTS[name], samples);
   });
-  return families.join("");
+  return metricFamilies.join("");
 }

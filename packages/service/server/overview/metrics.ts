@@ -1,11 +1,11 @@
 import { formatCounters, type TenantCounters } from "../history/counters.ts";
 import { DAY_MS } from "../history/minute-stats.ts";
-import { catchUp } from "../history/processing.ts";
+import { catchUpOnHistory } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { formatQuorumCounters } from "../instance/quorum-counters.ts";
 import { forTenant, type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { READ_REQUESTS } from "../inventory/locks.ts";
+import { INVENTORY_READ_REQUESTS } from "../inventory/locks.ts";
 import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
 import { readTenants } from "../inventory/tenants.ts";
 import type { Principal } from "../options/options.ts";
@@ -19,13 +19,13 @@ import { formatGauges, readGauges } from "./gauges.ts";
 const MAX_IDLE_MS = 2 * DAY_MS;
 
 /** `GET /metrics`. Covers the principal's tenant, or all tenants for the operator. */
-export async function metrics(c: ServiceContext): Promise<Response> {
+export async function getMetrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
   const ownContext = tenantContext(c);
   // Reserve four extra requests for reading multiple tenants and writing the history.
   const [scan] = await Promise.all([
-    advanceScan(ownContext, SCAN_STEP_INTERVALS.monitor, READ_REQUESTS + 4),
-    catchUp(ownContext),
+    advanceScan(ownContext, SCAN_STEP_INTERVALS.monitor, INVENTORY_READ_REQUESTS + 4),
+    catchUpOnHistory(ownContext),
   ]);
   const tenants = seesAllTenants(principal) ? await readTenants(ownContext, scan) : undefined;
   const otherContexts = [...(tenants?.activeAt.keys() ?? [])]
@@ -38,7 +38,7 @@ export async function metrics(c: ServiceContext): Promise<Response> {
   const [gauges] = await Promise.all([
     Promise.all(allContexts.map((context) => readGauges(context, principal, scan))),
     // Record expired leases now. If a tenant's only holder crashed, no other request will arrive to do it.
-    Promise.all(activeContexts.map(catchUp)),
+    Promise.all(activeContexts.map(catchUpOnHistory)),
   ]);
   // Counters aggregate all locks, so they can't be filtered for a prefix-restricted key.
   const counters = principal.prefixes.includes("") ? await Promise.all(allContexts.map(readCounters)) : [];

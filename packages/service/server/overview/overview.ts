@@ -9,7 +9,7 @@ import {
   summarizeMinute,
 } from "../history/minute-stats.ts";
 import { readPosition } from "../history/position.ts";
-import { catchUp } from "../history/processing.ts";
+import { catchUpOnHistory } from "../history/processing.ts";
 import type { Handler } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
@@ -20,19 +20,19 @@ import type { Principal } from "../options/options.ts";
  */
 const MAX_COUNTED_EVENTS = 10_000;
 
-export const overview: Handler<"overview"> = async (c, { query: { minutes } }) => {
+export const getOverview: Handler<"overview"> = async (c, { query: { minutes } }) => {
   const context = tenantContext(c);
   const { principal } = c.var;
-  await catchUp(context);
-  const from = (Math.floor(Date.now() / MINUTE_MS) - minutes + 1) * MINUTE_MS;
-  const timestamps = Array.from({ length: minutes }, (_, i) => from + i * MINUTE_MS);
+  await catchUpOnHistory(context);
+  const periodStart = (Math.floor(Date.now() / MINUTE_MS) - minutes + 1) * MINUTE_MS;
+  const minuteStarts = Array.from({ length: minutes }, (_, i) => periodStart + i * MINUTE_MS);
   const { keepMs } = context.service.options.history;
   const { found, since } = principal.prefixes.includes("")
-    ? await readStoredStats(context, timestamps)
-    : await computeStatsFromEvents(context, principal, from);
+    ? await readStoredStats(context, minuteStarts)
+    : await computeStatsFromEvents(context, principal, periodStart);
   const response: OverviewBody = {
-    minutes: timestamps.map((at) => summarizeMinute(at, found.get(at))),
-    complete: keepMs >= minutes * MINUTE_MS && since <= from,
+    minutes: minuteStarts.map((at) => summarizeMinute(at, found.get(at))),
+    complete: keepMs >= minutes * MINUTE_MS && since <= periodStart,
   };
   return c.json(response, 200);
 };
@@ -43,9 +43,12 @@ interface StatsResult {
   readonly since: number;
 }
 
-async function readStoredStats(context: TenantContext, timestamps: readonly number[]): Promise<StatsResult> {
+async function readStoredStats(
+  context: TenantContext,
+  minuteStarts: readonly number[],
+): Promise<StatsResult> {
   const [found, { since, firstAt }] = await Promise.all([
-    readMinuteStats(context, timestamps),
+    readMinuteStats(context, minuteStarts),
     readPosition(context),
   ]);
   // `firstAt` is set during the initial pass over a long history. Until that pass ends, the latest minutes are missing,
@@ -56,10 +59,10 @@ async function readStoredStats(context: TenantContext, timestamps: readonly numb
 async function computeStatsFromEvents(
   { service, db, keys }: TenantContext,
   principal: Principal,
-  from: number,
+  periodStart: number,
 ): Promise<StatsResult> {
   const maxEvents = Math.min(MAX_COUNTED_EVENTS, service.options.history.events);
-  const events = await latestEvents(db, keys.events, from, maxEvents);
+  const events = await latestEvents(db, keys.events, periodStart, maxEvents);
   const found = statsByMinute(events.filter(({ name }) => canAccessName(principal, name)));
   return { found, since: events.length < maxEvents ? 0 : (events.at(-1)?.at ?? 0) };
 }

@@ -2,7 +2,7 @@ import { taskLock } from "@holdfast/sdk/cron";
 import type { LockEventBody, StuckBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
 import { latestEvents } from "../history/entries.ts";
-import { catchUp } from "../history/processing.ts";
+import { catchUpOnHistory } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import {
@@ -15,14 +15,14 @@ import {
 import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocksCached } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
-import { LOCK_COMPARATORS, toRows } from "../locks/list-rows.ts";
+import { LOCK_COMPARATORS, toLockRows } from "../locks/list-rows.ts";
 import type { Principal } from "../options/options.ts";
 
-const MAX_SHOWN = 10;
-const MAX_LOSSES = 1000;
+const MAX_ROWS_PER_LIST = 10;
+const MAX_LOSSES_READ = 1000;
 
 /** `GET /v1/stuck`. */
-export async function stuck(c: ServiceContext): Promise<Response> {
+export async function listStuck(c: ServiceContext): Promise<Response> {
   const context = tenantContext(c);
   const { principal } = c.var;
   const [allLocks, losses] = await Promise.all([readLocksCached(context), readLosses(context, principal)]);
@@ -45,12 +45,12 @@ async function describeLocks(
   const contendedLocks = visibleLocks
     .filter((lock) => countLiveWaiters(lock) > 0)
     .sort(LOCK_COMPARATORS.waiting);
-  const held = visibleLocks.filter(({ holder }) => holder !== undefined).sort(LOCK_COMPARATORS.held);
+  const heldLocks = visibleLocks.filter(({ holder }) => holder !== undefined).sort(LOCK_COMPARATORS.held);
   const topLocks = (locks: readonly LockSnapshot[]) =>
-    locks.filter((lock) => !isElectionLock(lock)).slice(0, MAX_SHOWN);
+    locks.filter((lock) => !isElectionLock(lock)).slice(0, MAX_ROWS_PER_LIST);
   const [mostWaited, longestHeld] = await Promise.all([
-    toRows(context, topLocks(contendedLocks)),
-    toRows(context, topLocks(held)),
+    toLockRows(context, topLocks(contendedLocks)),
+    toLockRows(context, topLocks(heldLocks)),
   ]);
   const waiting = contendedLocks.reduce((sum, lock) => sum + countLiveWaiters(lock), 0);
   const { complete, readAt, scannedAt } = allLocks;
@@ -68,18 +68,18 @@ async function describeLocks(
 }
 
 async function readLosses(context: TenantContext, principal: Principal): Promise<LockEventBody[]> {
-  await catchUp(context);
-  const losses = await latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES);
-  return losses.filter(({ name }) => canAccessName(principal, name)).slice(0, MAX_SHOWN);
+  await catchUpOnHistory(context);
+  const losses = await latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES_READ);
+  return losses.filter(({ name }) => canAccessName(principal, name)).slice(0, MAX_ROWS_PER_LIST);
 }
 
 function describeJobs(principal: Principal, { jobs, complete, readAt }: AllJobs): StuckBody["jobs"] {
   const visibleJobs = jobs.filter((job) => canAccessJob(principal, job));
-  const inTrouble = visibleJobs.filter((job) => job.overdue || hasFailed(job));
+  const problemJobs = visibleJobs.filter((job) => job.overdue || hasFailed(job));
   const lastHealthyAt = ({ lastSucceededAt, startedAt }: JobSnapshot) => lastSucceededAt ?? startedAt ?? 0;
-  inTrouble.sort((a, b) => lastHealthyAt(a) - lastHealthyAt(b) || (a.job < b.job ? -1 : 1));
-  const worst = inTrouble.slice(0, MAX_SHOWN).map(({ checkAt: _, ...job }) => job);
-  return { total: visibleJobs.length, inTrouble: inTrouble.length, worst, complete, readAt };
+  problemJobs.sort((a, b) => lastHealthyAt(a) - lastHealthyAt(b) || (a.job < b.job ? -1 : 1));
+  const worst = problemJobs.slice(0, MAX_ROWS_PER_LIST).map(({ checkAt: _, ...job }) => job);
+  return { total: visibleJobs.length, inTrouble: problemJobs.length, worst, complete, readAt };
 }
 
 export function canAccessJob(principal: Principal, { job }: JobSnapshot): boolean {

@@ -51,7 +51,7 @@ const optionsByEnv = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOp
 
 function parseOptions(env: ServiceVariables): LockServiceOptions {
   return {
-    redis: readDatabase(env),
+    redis: readDatabaseCredentials(env),
     operatorKey: readVariable(env, "HOLDFAST_API_KEY"),
     jwt: readIssuers(env),
     nodes: readJsonVariable(env, "HOLDFAST_NODES"),
@@ -61,16 +61,16 @@ function parseOptions(env: ServiceVariables): LockServiceOptions {
     allowedOrigins: readVariable(env, "HOLDFAST_ALLOWED_ORIGINS")
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
-    history: readHistory(env),
+    history: readHistoryOption(env),
     alerts: readJsonVariable(env, "HOLDFAST_ALERTS"),
-    onEvent: isOff(env, "HOLDFAST_LOGS") ? undefined : log,
+    onEvent: isOff(env, "HOLDFAST_LOGS") ? undefined : logEvent,
   } as LockServiceOptions;
 }
 
-const log = jsonLogs();
+const logEvent = jsonLogs();
 
 /** Returns empty strings if no database is configured, so the service can report all missing settings together. */
-function readDatabase(env: ServiceVariables): Credentials {
+function readDatabaseCredentials(env: ServiceVariables): Credentials {
   try {
     const { url = "", token = "" } = findDatabase(env) ?? {};
     return { url, token };
@@ -79,7 +79,7 @@ function readDatabase(env: ServiceVariables): Credentials {
   }
 }
 
-function readHistory(env: ServiceVariables): unknown {
+function readHistoryOption(env: ServiceVariables): unknown {
   if (readVariable(env, "HOLDFAST_HISTORY").startsWith("{")) return readJsonVariable(env, "HOLDFAST_HISTORY");
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
-import { current, releases, type Version } from "../../../support/mixed-versions.ts";
+import { currentVersion, releases, type Version } from "../../../support/mixed-versions.ts";
 import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruptions.ts";
 import { beginRequest, JOB_COMMANDS, type StoppedCommand, TASK_COMMANDS, taskFactories } from "./requests.ts";
 
@@ -58,13 +58,13 @@ onRealEngine(
 
     for (const release of releases)
       for (const [stopped, later] of [
-        [current, release],
-        [release, current],
+        [currentVersion, release],
+        [release, currentVersion],
       ] as const)
         describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
           const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
           // Released versions create the record if it's missing, and set its TTL last.
-          const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
+          const own = ({ unlisted }: StoppedCommand) => stopped === currentVersion || !unlisted;
           it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
             expectConsistentState(f, callers(), given, newJob),
           );

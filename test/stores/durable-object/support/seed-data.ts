@@ -1,13 +1,13 @@
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { mutex, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/commands/store-commands.ts";
 import { onceCommands } from "../../../../packages/sdk/once/commands/once-commands.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
-import { jobLock, taskLock } from "../../../../packages/sdk/runs/commands/keys.ts";
+import { jobLockName, taskLock } from "../../../../packages/sdk/runs/commands/keys.ts";
 
 const HOUR_MS = 3_600_000;
-const TERMS = { ...UNQUEUED, ttlMs: HOUR_MS };
+const TERMS = { ...UNQUEUED_TERMS, ttlMs: HOUR_MS };
 const DURATIONS = { lockAtMostForMs: HOUR_MS, keepForMs: 24 * HOUR_MS };
 const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null, host: null, metadata: null };
 
@@ -26,7 +26,7 @@ export async function fill(store: Store, namespace: string, from: number, to: nu
     const request = { task, id, ...DURATIONS, fingerprint: "", awaitedAttempt: 0, shareFailure: false };
     await once.acquireAndBegin(request, mutex(taskLock(task)), claim, TERMS, "try", 0, {});
 
-    const grant = await locks.acquire(mutex(jobLock(id)), claim, TERMS, "try", 0, {});
+    const grant = await locks.acquire(mutex(jobLockName(id)), claim, TERMS, "try", 0, {});
     if (grant.status !== "granted") throw new Error(`the lock of ${id} is ${grant.status}`);
     await cron.begin(
       {

@@ -1,10 +1,10 @@
 import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import type { ObjectState, Socket } from "../../../../packages/sdk/stores/durable-object/platform.ts";
-import { commandChannels } from "../../../../packages/sdk/stores/durable-object/sockets.ts";
+import type { DurableObjectState, Socket } from "../../../../packages/sdk/stores/durable-object/platform.ts";
+import { createBufferedChannels } from "../../../../packages/sdk/stores/durable-object/sockets.ts";
 import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/stored-database.ts";
 import { ensureSweepScheduled } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
 import { createCommandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
-import { execute } from "../../../../packages/sdk/stores/memory/commands.ts";
+import { executeCommand } from "../../../../packages/sdk/stores/memory/commands.ts";
 import { fill, fillFinished } from "./seed-data.ts";
 import { type Call, SOCKET_MARKER, WATCH_URL } from "./worker-messages.ts";
 
@@ -19,7 +19,7 @@ interface Sql {
 }
 
 /** The subset of `DurableObjectState` this class uses. */
-type State = ObjectState & {
+type State = DurableObjectState & {
   readonly id: { toString(): string };
   readonly storage: { readonly sql: Sql; deleteAll(): Promise<void> };
   getWebSockets(): Socket[];
@@ -107,8 +107,8 @@ export class WatchedObject extends HoldfastObject {
     const { storage } = this.#state;
     // Retaining this many cursors would cause garbage collection pauses in workerd.
     delete this.#stats.cursors;
-    const database = new StoredDatabase(storage, commandChannels(this.#state));
-    const store = createCommandStore("fill()", async (call) => execute(database, Date.now(), call));
+    const database = new StoredDatabase(storage, createBufferedChannels(this.#state));
+    const store = createCommandStore("fill()", async (call) => executeCommand(database, Date.now(), call));
     await (isFinished ? fillFinished : fill)(store, namespace, from, to);
     database.save();
     await ensureSweepScheduled(storage, Date.now());

@@ -11,8 +11,8 @@ import type { Lock, Waiter } from "../../../../packages/sdk/stores/memory/lock/l
 import {
   findWaiter,
   hasTimedOut,
-  isAbsent,
-  listQueue,
+  isWaiterAbsent,
+  listActiveWaiters,
 } from "../../../../packages/sdk/stores/memory/lock/queue.ts";
 import { MismatchError } from "./compare.ts";
 import type { LockSequenceState } from "./locks/sequence-state.ts";
@@ -69,7 +69,7 @@ export async function finishBatches({ server }: StorePair, name: string, waiters
 /** The waiter that polls after a lease has expired. */
 export function firstLiveWaiter(state: LockSequenceState, lock: Lock): Waiter | undefined {
   const step = state.sides.step();
-  return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(state, waiter));
+  return listActiveWaiters(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(state, waiter));
 }
 
 /** Finds a waiter to cancel before the clock advances to `targetTime`, because the stores might treat it differently. */
@@ -78,7 +78,7 @@ export function findAmbiguousWaiter(
   lock: Lock,
   targetTime: number,
 ): Waiter | undefined {
-  const queue = listQueue(lock);
+  const queue = listActiveWaiters(lock);
   const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= targetTime);
   const looksReserved = (fence: number, expiresAt: number) =>
     expiresAt - Math.floor(fence / 1000) <= (queue[0]?.terms.claimMs ?? 0);
@@ -97,7 +97,7 @@ export function findAmbiguousWaiter(
       return queue.length >= MIN_BATCH_SIZE || queue.some((queued) => isDead(state, queued));
     return (
       isDead(state, waiter) &&
-      !(isUnambiguous && isAbsent({ ...state.sides.step(), now: targetTime }, waiter))
+      !(isUnambiguous && isWaiterAbsent({ ...state.sides.step(), now: targetTime }, waiter))
     );
   });
 }
@@ -109,7 +109,10 @@ export function findAmbiguousWaiter(
 export function returnsToEmptyQueue(state: LockSequenceState, name: string, attempt: string): boolean {
   const lock = state.lock(name);
   if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
-  return lock.holders.length === 0 || listQueue(lock).every((waiter) => hasTimedOut(waiter, state.sides.now));
+  return (
+    lock.holders.length === 0 ||
+    listActiveWaiters(lock).every((waiter) => hasTimedOut(waiter, state.sides.now))
+  );
 }
 
 function isDead({ sides }: LockSequenceState, { terms }: Waiter): boolean {

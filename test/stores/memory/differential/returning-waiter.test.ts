@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { type Target, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
+import { type Target, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
 import { type ComparedStore, NAMESPACE, type RedisStorePair, startStorePair } from "./store-pair.ts";
 
@@ -13,7 +13,7 @@ const claim = (attempt: string) => ({ attempt, owner: attempt });
 
 function ask(sides: RedisStorePair, store: Store, attempt: string, weight: number) {
   const target: Target = { name: "pool", kind: "semaphore", capacity: 2, weight, mode: "shared" };
-  const terms = { ...UNQUEUED, ttlMs: 60_000, claimMs: CLAIM_MS, channel: attempt, nonce: attempt };
+  const terms = { ...UNQUEUED_TERMS, ttlMs: 60_000, claimMs: CLAIM_MS, channel: attempt, nonce: attempt };
   sides.now++;
   return lockCommands(store, NAMESPACE, undefined).acquire(target, claim(attempt), terms, "wait", 0, {});
 }

@@ -40,7 +40,7 @@ export async function startStorePair(): Promise<() => RedisStorePair> {
   const stream = valkey.connect();
   return () => {
     commands.call("FLUSHALL");
-    stream.pushed();
+    stream.takePushedMessages();
     stream.call("RESET");
     const database = createDatabase();
     const pair: RedisStorePair = {
@@ -87,7 +87,7 @@ function valkeyStore(commands: ValkeyConnection, stream: ValkeyConnection): Comp
       stream.call(isOpen ? "SUBSCRIBE" : "UNSUBSCRIBE", `${NAMESPACE}:${channel}`);
     },
     received: async () =>
-      (stream.pushed() as string[][]).map(
+      (stream.takePushedMessages() as string[][]).map(
         ([, channel = "", text]) => `${channel.slice(NAMESPACE.length + 1)} ${text}`,
       ),
   };

@@ -40,8 +40,8 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/store/time-limit.ts": {
     "no-time-limit": {
       description: "An unanswered request has no timeout.",
-      find: "await raceTimeout(clock, limitMs, pending,",
-      replace: "await raceTimeout(clock, 2 ** 31 - 1, pending,",
+      find: "await raceTimeout(clock, limitMs, attemptPromise,",
+      replace: "await raceTimeout(clock, 2 ** 31 - 1, attemptPromise,",
     },
   },
   "core/store/script-runner.ts": {
@@ -82,8 +82,8 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
     },
     "renewal-when-it-is-over": {
       description: "A lease is renewed only when it expires.",
-      find: "const RENEW_AT_FRACTION = 2 / 3;",
-      replace: "const RENEW_AT_FRACTION = 0;",
+      find: "const RENEW_AT_REMAINING_FRACTION = 2 / 3;",
+      replace: "const RENEW_AT_REMAINING_FRACTION = 0;",
       faults: [],
     },
   },
@@ -91,11 +91,11 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
     "release-not-asked": {
       description: "A release answers from the client's own state and informs the server later.",
       find: "await sendRelease(manager, lease, createReleaseSender(manager, lease), options)",
-      replace: '(void releaseLater(manager, lease), lease.leftMs() > 0 ? "released" : "expired")',
+      replace: '(void releaseInBackground(manager, lease), lease.leftMs() > 0 ? "released" : "expired")',
     },
     "release-not-repeated": {
       description: "An unanswered or rejected release is not repeated.",
-      find: "    if (mayBeTemporary(error)) void releaseLater(manager, lease);\n",
+      find: "    if (mayBeTemporary(error)) void releaseInBackground(manager, lease);\n",
       replace: "",
       primitive: "mutex",
       scene: "busy",
@@ -114,7 +114,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/lease/cleanup.ts": {
     "take-back-tried-once": {
       description: "An unanswered acquire is withdrawn with a single request, which may be lost.",
-      find: "if (second || mayBeTemporary(error)) return tasks.map(() => error);",
+      find: "if (secondTask || mayBeTemporary(error)) return tasks.map(() => error);",
       replace: "",
       scene: "idle",
       faults: ["restart", "lose-reply", "lose-request"],
@@ -177,12 +177,12 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
     },
     "claim-relied-on-for-the-ttl": {
       description: "A wake-up counts as a grant for the whole TTL.",
-      find: "if (ttlMs > claimMs || leaseMs < ttlMs || needsReply) return undefined;",
+      find: "if (ttlMs > claimMs || leaseMs < ttlMs || needsConfirmation) return undefined;",
       replace: "",
     },
     "late-wake-up-is-a-grant": {
       description: "A wake-up that arrives after its claim window counts as a grant.",
-      find: "return leftMs >= minLeftMs ?",
+      find: "return leftMs >= minRemainingMs ?",
       replace: "return deadline ?",
       scene: "busy",
       faults: ["delay"],
@@ -190,7 +190,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
     },
     "no-look-after-listening": {
       description: "Grants during the opening of the stream are missed.",
-      find: "wakeUps.open && !wasListening && this.#call.pollsLeft() > 0",
+      find: "wakeUps.open && !wasListening && this.#acquireCall.pollsLeft() > 0",
       replace: "false",
       faults: [],
       seed: 15,
@@ -206,12 +206,12 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/queue/wake-up-stream.ts": {
     "nonce-not-checked": {
       description: "A wake-up is given to any waiter of the client.",
-      find: "this.#inboxes.get(nonce)?.put(wakeUp);",
-      replace: "[...this.#inboxes.values()][0]?.put(wakeUp);",
+      find: "this.#inboxByNonce.get(nonce)?.put(wakeUp);",
+      replace: "[...this.#inboxByNonce.values()][0]?.put(wakeUp);",
     },
     "broken-stream-not-looked-into": {
       description: "After a broken stream, nobody checks for missed wake-ups.",
-      find: "+ this.#reconnectDelayMs;\n    this.#close();\n    this.#wakeAll();",
+      find: "+ this.#reconnectDelayMs;\n    this.#close();\n    this.#wakeAllWaiters();",
       replace: "+ this.#reconnectDelayMs;\n    this.#close();",
       primitive: "mutex",
       scene: "busy",

@@ -67,7 +67,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
     "renewal-waits-for-its-answer": {
       description:
         "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
-      find: "return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);",
+      find: "return Math.max(leftMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);",
       replace: "return 5000;",
       primitive: "mutex",
       scene: "bulk",
@@ -122,7 +122,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/store/batch-commands.ts": {
     "shared-requests-of-any-size": {
       description: "Calls share a request however large they are together.",
-      find: " && bytes <= MAX_BATCH_BYTES",
+      find: " && batchBytes <= MAX_BATCH_BYTES",
       replace: "",
       primitive: "mutex",
       scene: "bulk",
@@ -133,8 +133,8 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/commands/slots.ts": {
     "scripts-for-any-number-of-leases": {
       description: "One script renews or cancels more leases than fit into the server's time limit.",
-      find: "MAX_CHANGED_NAMES = 50",
-      replace: "MAX_CHANGED_NAMES = 1000",
+      find: "MAX_LOCKS_PER_WRITE = 50",
+      replace: "MAX_LOCKS_PER_WRITE = 1000",
       primitive: "mutex",
       scene: "bulk",
       faults: ["partition"],

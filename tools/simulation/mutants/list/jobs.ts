@@ -5,8 +5,8 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/job/parse-run.ts": {
     "lock-of-its-own": {
       description: "Each occurrence has its own lock, although occurrences must not overlap.",
-      find: 'lockName: lock === "job" ? jobLock(task.job) : taskLock(task)',
-      replace: "lockName: jobLock(task.job) && taskLock(task)",
+      find: 'lockName: lock === "job" ? jobLockName(task.job) : taskLock(task)',
+      replace: "lockName: jobLockName(task.job) && taskLock(task)",
       primitive: "cron",
       seed: 2,
     },
@@ -23,9 +23,9 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/status/on-missed.ts": {
     "withdrawn-start-has-reported": {
       description: "onMissed begins at the latest start, although that was withdrawn.",
-      find: "findReportStart(history, schedule, earlierRuns, previous ?",
+      find: "findReportStart(history, schedule, earlierRuns, previousRecord ?",
       replace:
-        'previous?.state === "idle" ? previousAt : findReportStart(history, schedule, earlierRuns, previous ?',
+        'previousRecord?.state === "idle" ? previousAt : findReportStart(history, schedule, earlierRuns, previousRecord ?',
       primitive: "cron",
       seed: 4,
     },

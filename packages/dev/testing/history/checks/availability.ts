@@ -1,10 +1,10 @@
-import type { Check } from "../check.ts";
+import type { HistoryCheck } from "../check.ts";
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
 const MIN_DURATION_FACTOR = 0.97;
 
 /** A renewing lease survives any outage that ends `recoveryMs` before the lease expires. */
-export const outages: Check = ({ operations, faults }, { recoveryMs }, report) => {
+export const outagesCheck: HistoryCheck = ({ operations, faults }, { recoveryMs }, report) => {
   if (recoveryMs === undefined) return;
   for (const record of operations.values()) {
     const { op, invoked, granted, lost } = record;
@@ -14,16 +14,16 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     // lease on the server. This can happen during an update, where the client treats the lease as active until the
     // release returns.
     if (record.releasing && record.releasing.at <= lost.at) continue;
-    const recoveryStart = lost.at - recoveryMs;
-    if (recoveryStart < granted.at || lost.at >= invoked.at + lastsMs * MIN_DURATION_FACTOR - recoveryMs)
+    const recoveryStartAt = lost.at - recoveryMs;
+    if (recoveryStartAt < granted.at || lost.at >= invoked.at + lastsMs * MIN_DURATION_FACTOR - recoveryMs)
       continue;
     const overlappingFaults = faults
       .during(record, invoked.at, lost.at)
       .filter(({ only }) => only !== "notifications");
-    if (overlappingFaults.some(({ only, at, until = at }) => only !== "requests" || until >= recoveryStart))
+    if (overlappingFaults.some(({ only, at, until = at }) => only !== "requests" || until >= recoveryStartAt))
       continue;
-    const endedAt = Math.max(granted.at, ...overlappingFaults.map(({ at, until = at }) => until));
-    report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had responded to every request since ${{ at: endedAt }}`;
+    const lastFaultEndedAt = Math.max(granted.at, ...overlappingFaults.map(({ at, until = at }) => until));
+    report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had responded to every request since ${{ at: lastFaultEndedAt }}`;
   }
 };
 
@@ -31,7 +31,7 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
  * Checks that a call fails with "server unavailable" only if there was a fault, or if the call allowed too little time
  * for a response. A non-waiting call must report this error within `tryMs`.
  */
-export const availability: Check = ({ operations, faults }, checkOptions, report) => {
+export const availabilityCheck: HistoryCheck = ({ operations, faults }, checkOptions, report) => {
   const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = checkOptions;
   if (promptMs === undefined) return;
   for (const { op, client, invoked, ended, waits, names } of operations.values()) {

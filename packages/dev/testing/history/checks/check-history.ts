@@ -1,28 +1,34 @@
 import {
-  type Check,
   type CheckOptions,
   createReporter,
   DEFAULT_TOLERANCE_MS,
+  type HistoryCheck,
   type Violation,
 } from "../check.ts";
 import type { HistoryEvent } from "../events.ts";
 import { readHistory } from "../history.ts";
-import { once, withdrawals } from "./at-most-once.ts";
-import { availability, outages } from "./availability.ts";
-import { conversions } from "./conversions.ts";
-import { finalPoll, successors } from "./dead-clients.ts";
-import { exclusion, renewal } from "./exclusion.ts";
-import { effects, fences } from "./fences.ts";
-import { capacity, leaseDuration, leaseReplies, lossDetection, serverAgreement } from "./leases.ts";
-import { leaks, leftovers } from "./leftover-state.ts";
-import { liveness, stalls } from "./liveness.ts";
-import { overtaking, queue } from "./queue.ts";
-import { rejections } from "./rejections.ts";
-import { fullTtl, leaseViews, lockDelay } from "./requested-options.ts";
-import { atomicHandover, claims, queueEntries, wakeUps } from "./waiting.ts";
+import { once, withdrawalsCheck } from "./at-most-once.ts";
+import { availabilityCheck, outagesCheck } from "./availability.ts";
+import { conversionsCheck } from "./conversions.ts";
+import { finalPollCheck, successorsCheck } from "./dead-clients.ts";
+import { exclusionCheck, renewalCheck } from "./exclusion.ts";
+import { fencedWritesCheck, fencesCheck } from "./fences.ts";
+import {
+  capacityCheck,
+  leaseDurationCheck,
+  leaseRepliesCheck,
+  lossDetectionCheck,
+  serverAgreementCheck,
+} from "./leases.ts";
+import { leakedKeysCheck, leftoversCheck } from "./leftover-state.ts";
+import { livenessCheck, stallsCheck } from "./liveness.ts";
+import { overtakingCheck, queueOrderCheck } from "./queue.ts";
+import { rejectionsCheck } from "./rejections.ts";
+import { fullTtlCheck, leaseViewsCheck, lockDelayCheck } from "./requested-options.ts";
+import { atomicHandoverCheck, claimWindowCheck, queueEntriesCheck, wakeUpsCheck } from "./waiting.ts";
 
 /** Time never goes backward, and each event belongs to a call. The other checks depend on this. */
-const wellFormed: Check = ({ events, operations }, _, report) => {
+const wellFormedCheck: HistoryCheck = ({ events, operations }, _, report) => {
   let lastAt = Number.NEGATIVE_INFINITY;
   for (const [index, event] of events.entries()) {
     const besides = "op" in event ? [event.op] : [];
@@ -44,38 +50,38 @@ const wellFormed: Check = ({ events, operations }, _, report) => {
 };
 
 const CHECKS_BY_NAME = {
-  "well-formed": wellFormed,
-  exclusion,
-  capacity,
-  agreement: serverAgreement,
-  views: leaseViews,
-  "whole-lease": fullTtl,
-  "lock-delay": lockDelay,
-  fences,
-  effects,
-  answers: leaseReplies,
-  conversions,
-  queue,
-  places: queueEntries,
-  overtaking,
+  "well-formed": wellFormedCheck,
+  exclusion: exclusionCheck,
+  capacity: capacityCheck,
+  agreement: serverAgreementCheck,
+  views: leaseViewsCheck,
+  "whole-lease": fullTtlCheck,
+  "lock-delay": lockDelayCheck,
+  fences: fencesCheck,
+  effects: fencedWritesCheck,
+  answers: leaseRepliesCheck,
+  conversions: conversionsCheck,
+  queue: queueOrderCheck,
+  places: queueEntriesCheck,
+  overtaking: overtakingCheck,
   once,
-  withdrawals,
-  renewal,
-  claims,
-  "wake-ups": wakeUps,
-  "hand-on": atomicHandover,
-  successors,
-  "last-look": finalPoll,
-  lasting: leaseDuration,
-  outages,
-  availability,
-  refusals: rejections,
-  loss: lossDetection,
-  leftovers,
-  stalls,
-  liveness,
-  leaks,
-} satisfies Record<string, Check>;
+  withdrawals: withdrawalsCheck,
+  renewal: renewalCheck,
+  claims: claimWindowCheck,
+  "wake-ups": wakeUpsCheck,
+  "hand-on": atomicHandoverCheck,
+  successors: successorsCheck,
+  "last-look": finalPollCheck,
+  lasting: leaseDurationCheck,
+  outages: outagesCheck,
+  availability: availabilityCheck,
+  refusals: rejectionsCheck,
+  loss: lossDetectionCheck,
+  leftovers: leftoversCheck,
+  stalls: stallsCheck,
+  liveness: livenessCheck,
+  leaks: leakedKeysCheck,
+} satisfies Record<string, HistoryCheck>;
 
 /** The names of all checks. */
 export const CHECKS: readonly string[] = Object.keys(CHECKS_BY_NAME);
@@ -92,7 +98,7 @@ export function checkHistory(events: readonly HistoryEvent[], options: CheckOpti
   const checkOptions = { ...rest, toleranceMs };
   const violations: Violation[] = [];
   for (const checkName of checks) {
-    const check = (CHECKS_BY_NAME as Record<string, Check>)[checkName];
+    const check = (CHECKS_BY_NAME as Record<string, HistoryCheck>)[checkName];
     if (!check)
       throw new RangeError(`unknown check ${JSON.stringify(checkName)}; the checks are ${CHECKS.join(", ")}`);
     check(history, checkOptions, createReporter(history, checkName, violations));

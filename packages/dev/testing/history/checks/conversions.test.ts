@@ -1,13 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent, ServerHolder } from "../events.ts";
 import { linearizable } from "../linearizable/linearizable.ts";
-import { a1, b1, end, fault, findViolations, serverState } from "../test-support/event-builders.ts";
+import { a1, b1, endEvent, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 const ALL = 100;
 const [reader, writer] = [1, ALL].map((weight) => ({ capacity: ALL, weight }));
 const all = { weight: ALL };
 const state = (at: number, ...holders: ServerHolder[]) => serverState(at, holders, [], { capacity: ALL });
-const check = (promise: string, ...events: HistoryEvent[]) => findViolations(promise, [...events, end(1000)]);
+const check = (promise: string, ...events: HistoryEvent[]) =>
+  findViolations(promise, [...events, endEvent(1000)]);
 const EVERY = "exclusion capacity agreement fences once conversions answers claims loss".split(" ");
 const clean = (...events: HistoryEvent[]) => EVERY.flatMap((promise) => check(promise, ...events));
 

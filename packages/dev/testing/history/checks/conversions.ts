@@ -1,4 +1,4 @@
-import { type Check, perLock, type Report } from "../check.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
 import { countWhile } from "../fault-intervals.ts";
 import type { LockHistory } from "../history.ts";
@@ -9,13 +9,16 @@ import type { Conversion, OperationRecord } from "../operation-record.ts";
  * change, and at most once per request. The server rejects a conversion only if the lock has, or may have, other
  * holders.
  */
-export const conversions: Check = perLock((lock, _, report) => {
+export const conversionsCheck: HistoryCheck = perLock((lock, _, report) => {
   if (lock.states.length === 0) return;
-  checkWasRequested(lock, report);
+  checkConversionsRequested(lock, report);
   checkSoleHolderRejections(lock, report);
 });
 
-function checkWasRequested({ history, name, serverHolds }: LockHistory, report: Report): void {
+function checkConversionsRequested(
+  { history, name, serverHolds }: LockHistory,
+  report: ReportViolation,
+): void {
   const nextIndexByOp = new Map<Operation, number>();
   for (const { op, from, weight, previousHold } of serverHolds.all) {
     const requests = history.operations.get(op)?.conversions ?? [];
@@ -23,17 +26,20 @@ function checkWasRequested({ history, name, serverHolds }: LockHistory, report: 
     // request is lost and the following upgrade arrives, the token changes but the weight doesn't.
     if (!previousHold || (previousHold.weight === weight && requests.length === 0)) continue;
     if (history.faults.exclusion.overlap(previousHold.from, from)) continue;
-    const next = nextIndexByOp.get(op) ?? 0;
+    const nextIndex = nextIndexByOp.get(op) ?? 0;
     const matchIndex = requests.findIndex(
-      (conversion, i) => i >= next && conversion.weight === weight && conversion.asked.at <= from,
+      (conversion, i) => i >= nextIndex && conversion.weight === weight && conversion.asked.at <= from,
     );
     if (matchIndex >= 0) nextIndexByOp.set(op, matchIndex + 1);
     else
-      report`${from}: the server gave ${{ op }} a weight of ${weight} on ${{ name }} at ${{ at: from }}, which the holder had not requested${next > 0 ? " again" : ""}`;
+      report`${from}: the server gave ${{ op }} a weight of ${weight} on ${{ name }} at ${{ at: from }}, which the holder had not requested${nextIndex > 0 ? " again" : ""}`;
   }
 }
 
-function checkSoleHolderRejections({ history, name, granted, states }: LockHistory, report: Report): void {
+function checkSoleHolderRejections(
+  { history, name, granted, states }: LockHistory,
+  report: ReportViolation,
+): void {
   for (const { op, conversions } of granted)
     for (const conversion of conversions) {
       const { asked, refused } = conversion;
@@ -44,8 +50,8 @@ function checkSoleHolderRejections({ history, name, granted, states }: LockHisto
 }
 
 function statesDuring(states: readonly ServerState[], { asked, refused }: Conversion): ServerState[] {
-  const first = countWhile(states.length, (i) => (states[i] as ServerState).at <= asked.at) - 1;
-  return states.slice(Math.max(first, 0)).filter(({ at }) => at <= (refused?.at ?? 0));
+  const firstIndex = countWhile(states.length, (i) => (states[i] as ServerState).at <= asked.at) - 1;
+  return states.slice(Math.max(firstIndex, 0)).filter(({ at }) => at <= (refused?.at ?? 0));
 }
 
 function isSoleHolder(
@@ -76,11 +82,11 @@ export function listWeightPeriods(
   const periods: WeightPeriod[] = [];
   let from = trustedPeriod.from;
   let currentWeight = weight;
-  const changeWeight = (at: number, next: number) => {
-    if (next === currentWeight) return;
+  const changeWeight = (at: number, nextWeight: number) => {
+    if (nextWeight === currentWeight) return;
     if (Math.min(at, to) > from) periods.push({ from, to: Math.min(at, to), weight: currentWeight });
     from = Math.max(at, from);
-    currentWeight = next;
+    currentWeight = nextWeight;
   };
   for (const { asked, weight: requestedWeight, converted } of conversions) {
     changeWeight(asked.at, Math.min(currentWeight, requestedWeight));

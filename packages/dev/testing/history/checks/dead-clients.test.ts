@@ -4,7 +4,7 @@ import {
   a1,
   b1,
   c1,
-  end,
+  endEvent,
   eventsFor,
   fault,
   findViolations,
@@ -23,7 +23,7 @@ describe("the `successors` history check", () => {
         serverState(10, [a1.holds(1000, 1)], [waiter, "b1"]),
         ...[...new Set(["a", waiter.charAt(0)])].map(kill),
         serverState(grantedAt, [b1.holds(grantedAt + 1000, 2)]),
-        end(5000),
+        endEvent(5000),
       ],
       { skipsDead: true, promptMs: 10 },
     );

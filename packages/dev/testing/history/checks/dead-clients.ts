@@ -1,4 +1,4 @@
-import { type Check, perLock, type ResolvedCheckOptions } from "../check.ts";
+import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check.ts";
 import type { ServerState } from "../events.ts";
 import type { LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
@@ -9,31 +9,32 @@ import { availableAt } from "../server-holds.ts";
  * front of the queue, a live client must acquire the lock within two claim windows after the leases expire. If multiple
  * clients died, that deadline is extended by one `ttlMs`.
  */
-export const successors: Check = perLock((lock, checkOptions, report) => {
+export const successorsCheck: HistoryCheck = perLock((lock, checkOptions, report) => {
   const { history, name, serverHolds } = lock;
   const { skipsDead, promptMs, aftermathMs = 0 } = checkOptions;
   if (!skipsDead || promptMs === undefined) return;
   const { faults, operations, lastAt } = history;
-  for (const death of faults.all) {
-    if (death.breaks !== "client" || death.until !== Number.POSITIVE_INFINITY) continue;
+  for (const deathFault of faults.all) {
+    if (deathFault.breaks !== "client" || deathFault.until !== Number.POSITIVE_INFINITY) continue;
     // Look at the server state `promptMs` after the client died, when its last requests have arrived.
-    const at = death.at + promptMs;
+    const at = deathFault.at + promptMs;
     const successor = successorAt(lock, at, checkOptions);
     if (!successor) continue;
-    const { waiter, dead, endsAt, deadline } = successor;
+    const { waiter, deadCalls, endsAt, deadline } = successor;
     if (deadline > lastAt || (waiter.ended && waiter.ended.at <= deadline)) continue;
     const hadFault = ({ client }: OperationRecord) =>
       faults.all.some(
         (fault) =>
           fault.client === client && fault.until !== Number.POSITIVE_INFINITY && fault.at > at - aftermathMs,
       );
-    if (dead.some(hadFault) || faults.wasAffected(waiter.client, death.at, deadline, aftermathMs)) continue;
-    if (faults.missingMessages(waiter.client).overlap(death.at, deadline)) continue;
-    const next = serverHolds.all.find(
+    if (deadCalls.some(hadFault) || faults.wasAffected(waiter.client, deathFault.at, deadline, aftermathMs))
+      continue;
+    if (faults.missingMessages(waiter.client).overlap(deathFault.at, deadline)) continue;
+    const nextLiveHold = serverHolds.all.find(
       ({ op, from }) => from > at && !isDead(lock, operations.get(op)?.client ?? "", at),
     );
-    if (next && next.from <= deadline) continue;
-    report`${deadline}: dead clients' leases on ${{ name }} ended at ${{ at: endsAt }}, but ${{ op: waiter.op }} was still waiting behind ${dead.length} calls from dead clients at ${{ at: deadline }}`;
+    if (nextLiveHold && nextLiveHold.from <= deadline) continue;
+    report`${deadline}: dead clients' leases on ${{ name }} ended at ${{ at: endsAt }}, but ${{ op: waiter.op }} was still waiting behind ${deadCalls.length} calls from dead clients at ${{ at: deadline }}`;
   }
 });
 
@@ -43,53 +44,56 @@ function successorAt(
   { promptMs = 0, claimMs: defaultClaimMs = 0 }: ResolvedCheckOptions,
 ) {
   const state = lock.stateAt(at);
-  const records = (entries: readonly { op: string }[]) =>
+  const toRecords = (entries: readonly { op: string }[]) =>
     entries.flatMap(({ op }) => lock.history.operations.get(op) ?? []);
   const isAlive = ({ client }: OperationRecord) => !isDead(lock, client, at);
   const leases = state?.holders.filter(({ until }) => until > at) ?? [];
-  const queue = records(state?.queue ?? []);
+  const queue = toRecords(state?.queue ?? []);
   const waiter = queue.find(isAlive);
-  if (!state || !waiter || leases.length === 0 || records(leases).some(isAlive)) return undefined;
+  if (!state || !waiter || leases.length === 0 || toRecords(leases).some(isAlive)) return undefined;
   // This client isn't really waiting. It already acquired the lock, and a late duplicate request created its queue
   // entry.
   if (waiter.granted && waiter.granted.at <= at) return undefined;
 
-  const dead = [...records(leases), ...queue.slice(0, queue.indexOf(waiter))];
-  const longest = (option: "claimMs" | "ttlMs" | "lockDelayMs", fallback = 0) =>
-    Math.max(...[waiter, ...dead].map(({ invoked }) => invoked[option] ?? fallback));
+  const deadCalls = [...toRecords(leases), ...queue.slice(0, queue.indexOf(waiter))];
+  const longestOption = (option: "claimMs" | "ttlMs" | "lockDelayMs", fallback = 0) =>
+    Math.max(...[waiter, ...deadCalls].map(({ invoked }) => invoked[option] ?? fallback));
   const endsAt = Math.max(state.closedUntil ?? at, ...leases.map(({ until }) => until));
-  const hasMultipleDeadClients = new Set(dead.map(({ client }) => client)).size > 1;
-  const windowMs = longest("claimMs", defaultClaimMs) + longest("lockDelayMs");
+  const hasMultipleDeadClients = new Set(deadCalls.map(({ client }) => client)).size > 1;
+  const claimWindowMs = longestOption("claimMs", defaultClaimMs) + longestOption("lockDelayMs");
   const deadline =
     endsAt +
-    longest("lockDelayMs") +
-    2 * windowMs +
-    (hasMultipleDeadClients ? longest("ttlMs") : 0) +
+    longestOption("lockDelayMs") +
+    2 * claimWindowMs +
+    (hasMultipleDeadClients ? longestOption("ttlMs") : 0) +
     promptMs;
-  return { waiter, dead, endsAt, deadline };
+  return { waiter, deadCalls, endsAt, deadline };
 }
 
 function isDead({ history }: LockHistory, client: string, at: number): boolean {
-  return history.faults.down(client).latestEndAt(at) === Number.POSITIVE_INFINITY;
+  return history.faults.downtime(client).latestEndAt(at) === Number.POSITIVE_INFINITY;
 }
 
 /** Checks that a missed notification alone never causes a timeout. A waiter must poll once more before giving up. */
-export const finalPoll: Check = perLock((lock, { promptMs, travelMs, aftermathMs = 0 }, report) => {
-  if (promptMs === undefined || travelMs === undefined) return;
-  const { history, name } = lock;
-  for (const record of lock.asked) {
-    const { op, invoked, ended, names } = record;
-    const { waitMs = 0, ttlMs = promptMs } = invoked;
-    if (ended?.type !== "failed" || ended.turnedAway || names.length > 1) continue;
-    if (Math.min(waitMs, ttlMs) < promptMs) continue;
-    const from = ended.at - travelMs;
-    const state = lock.stateAt(from);
-    if (!state || state !== lock.stateAt(ended.at) || !isAvailableTo(state, record, from, ended.at)) continue;
-    const faults = history.faults.during(record, from - aftermathMs, ended.at);
-    if (faults.some(({ only }) => only !== "notifications")) continue;
-    report`${ended.at}: ${{ op }} timed out at ${{ at: ended.at }}, though ${{ name }} had been available to it since at least ${{ at: from }}`;
-  }
-});
+export const finalPollCheck: HistoryCheck = perLock(
+  (lock, { promptMs, travelMs, aftermathMs = 0 }, report) => {
+    if (promptMs === undefined || travelMs === undefined) return;
+    const { history, name } = lock;
+    for (const record of lock.asked) {
+      const { op, invoked, ended, names } = record;
+      const { waitMs = 0, ttlMs = promptMs } = invoked;
+      if (ended?.type !== "failed" || ended.turnedAway || names.length > 1) continue;
+      if (Math.min(waitMs, ttlMs) < promptMs) continue;
+      const from = ended.at - travelMs;
+      const state = lock.stateAt(from);
+      if (!state || state !== lock.stateAt(ended.at) || !isAvailableTo(state, record, from, ended.at))
+        continue;
+      const faults = history.faults.during(record, from - aftermathMs, ended.at);
+      if (faults.some(({ only }) => only !== "notifications")) continue;
+      report`${ended.at}: ${{ op }} timed out at ${{ at: ended.at }}, though ${{ name }} had been available to it since at least ${{ at: from }}`;
+    }
+  },
+);
 
 /** Whether, for the whole period, the lock was reserved for the waiter or free with nobody ahead. */
 function isAvailableTo(

@@ -1,9 +1,9 @@
-import { type Check, perLock } from "../check.ts";
-import { exemptFrom, type History, type LockHistory } from "../history.ts";
+import { type HistoryCheck, perLock } from "../check.ts";
+import { exclusionExemptFrom, type History, type LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
 import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
 
-interface Span extends WeightPeriod {
+interface LeaseSpan extends WeightPeriod {
   readonly record: OperationRecord;
 }
 
@@ -12,35 +12,39 @@ interface Span extends WeightPeriod {
  * end times of the lock's leases in order. If one lease ends at the same time as another starts, the end is processed
  * first.
  */
-export const exclusion: Check = perLock((lock, _, report) => {
+export const exclusionCheck: HistoryCheck = perLock((lock, _, report) => {
   const { name } = lock;
-  const byStart = listSpans(lock);
-  const byEnd = [...byStart].sort((a, b) => a.to - b.to);
-  const active = new Set<Span>();
-  let weight = 0;
+  const spansByStart = listSpans(lock);
+  const spansByEnd = [...spansByStart].sort((a, b) => a.to - b.to);
+  const activeSpans = new Set<LeaseSpan>();
+  let totalWeight = 0;
   let endedCount = 0;
-  for (const span of byStart) {
-    for (let next = byEnd[endedCount]; next && next.to <= span.from; next = byEnd[++endedCount])
-      if (active.delete(next)) weight -= next.weight;
-    active.add(span);
-    weight += span.weight;
-    if (weight <= span.record.capacity) continue;
+  for (const span of spansByStart) {
+    for (
+      let endingSpan = spansByEnd[endedCount];
+      endingSpan && endingSpan.to <= span.from;
+      endingSpan = spansByEnd[++endedCount]
+    )
+      if (activeSpans.delete(endingSpan)) totalWeight -= endingSpan.weight;
+    activeSpans.add(span);
+    totalWeight += span.weight;
+    if (totalWeight <= span.record.capacity) continue;
 
     const { from, to } = span;
     const { op } = span.record;
-    const others = [...active].filter(({ record }) => record.op !== op).sort((a, b) => b.to - a.to);
-    const [first] = others;
-    const othersText = others.length > 1 ? ` and ${others.length - 1} more also relied on it` : "";
-    if (first)
-      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: first.record.op }} relied on it until ${{ at: first.to }}${othersText}${{ besides: others.map(({ record }) => record.op) }}`;
+    const otherSpans = [...activeSpans].filter(({ record }) => record.op !== op).sort((a, b) => b.to - a.to);
+    const [longestOtherSpan] = otherSpans;
+    const othersText = otherSpans.length > 1 ? ` and ${otherSpans.length - 1} more also relied on it` : "";
+    if (longestOtherSpan)
+      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: longestOtherSpan.record.op }} relied on it until ${{ at: longestOtherSpan.to }}${othersText}${{ besides: otherSpans.map(({ record }) => record.op) }}`;
     else
       report`${from}: ${{ op }} was granted ${{ name }} at ${{ at: from }} with more weight than the capacity`;
   }
 });
 
-function listSpans(lock: LockHistory): Span[] {
+function listSpans(lock: LockHistory): LeaseSpan[] {
   const allSpans = lock.granted.flatMap((record) => {
-    const to = Math.min(record.trustedPeriod?.to ?? 0, exemptFrom(lock, record));
+    const to = Math.min(record.trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, record));
     return listWeightPeriods(record, to).map((period) => ({ record, ...period }));
   });
   return allSpans.sort((a, b) => a.from - b.from);
@@ -50,20 +54,20 @@ function listSpans(lock: LockHistory): Span[] {
  * A lease's remaining time never exceeds the longest requested TTL, because renewals don't accumulate. Renewals also
  * stop after the maximum hold time.
  */
-export const renewal: Check = perLock(({ history, name, states }, checkOptions, report) => {
+export const renewalCheck: HistoryCheck = perLock(({ history, name, states }, checkOptions, report) => {
   const { toleranceMs, promptMs = Number.POSITIVE_INFINITY } = checkOptions;
-  const reported = new Set<string>();
+  const reportedOps = new Set<string>();
   for (const { at, holders } of states)
     for (const { op, until } of holders) {
       const record = history.operations.get(op);
-      if (!record || reported.has(op)) continue;
+      if (!record || reportedOps.has(op)) continue;
       const ttlMs = longestTtl(record, at);
       if (until > maxHoldDeadline(history, record, at, promptMs))
         report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though the lease is limited to ${record.invoked.lastsMs} ms`;
       else if (until > at + ttlMs + toleranceMs && !history.faults.exclusion.overlap(record.invoked.at, at))
         report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, which exceeds the longest requested TTL (${ttlMs} ms from ${{ at }})`;
       else continue;
-      reported.add(op);
+      reportedOps.add(op);
     }
 });
 
@@ -85,7 +89,7 @@ function maxHoldDeadline(
     lastsMs === undefined ||
     !granted ||
     extending.length > 0 ||
-    faults.affecting(client).overlap(invoked.at, at)
+    faults.affectingClient(client).overlap(invoked.at, at)
   )
     return Number.POSITIVE_INFINITY;
   // The hold time starts when the client confirms the grant, which can take up to one claim window. If the lease
@@ -95,7 +99,7 @@ function maxHoldDeadline(
 }
 
 function longestTtl({ invoked, extending }: OperationRecord, at: number): number {
-  let longest = invoked.ttlMs ?? Number.POSITIVE_INFINITY;
-  for (const extension of extending) if (extension.at <= at) longest = Math.max(longest, extension.ttlMs);
-  return longest;
+  let longestMs = invoked.ttlMs ?? Number.POSITIVE_INFINITY;
+  for (const extension of extending) if (extension.at <= at) longestMs = Math.max(longestMs, extension.ttlMs);
+  return longestMs;
 }

@@ -1,7 +1,7 @@
-import { type Check, perLock, type Report } from "../check.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
 import { countWhile } from "../fault-intervals.ts";
-import { exemptFrom, type LockHistory } from "../history.ts";
+import { exclusionExemptFrom, type LockHistory } from "../history.ts";
 import { type FencingToken, listFences } from "../operation-record.ts";
 import { weightAt } from "./conversions.ts";
 
@@ -13,41 +13,41 @@ import { weightAt } from "./conversions.ts";
  * - A's client received A before B's call started.
  * - A was received before B, and the two leases can't overlap.
  */
-export const fences: Check = perLock((lock, _, report) => {
+export const fencesCheck: HistoryCheck = perLock((lock, _, report) => {
   checkServerFences(lock, report);
   checkClientFences(lock, report);
 });
 
-const NO_TOKEN: Pick<FencingToken, "fence" | "op"> = { fence: Number.NEGATIVE_INFINITY, op: "" };
+const NO_FENCING_TOKEN: Pick<FencingToken, "fence" | "op"> = { fence: Number.NEGATIVE_INFINITY, op: "" };
 
-function checkServerFences({ name, serverHolds }: LockHistory, report: Report): void {
-  const owners = new Map<number, Operation>();
+function checkServerFences({ name, serverHolds }: LockHistory, report: ReportViolation): void {
+  const opByFence = new Map<number, Operation>();
   // Tokens issued by one script may be in any order, so compare each with `highestBeforeScript`, the highest token from earlier
   // scripts.
-  let highestBeforeScript = NO_TOKEN;
-  let highest = NO_TOKEN;
-  let scriptState: ServerState | undefined;
+  let highestBeforeScript = NO_FENCING_TOKEN;
+  let highestToken = NO_FENCING_TOKEN;
+  let currentScriptState: ServerState | undefined;
   for (const { op, fence, from, firstState, weight, previousHold } of serverHolds.all) {
     if (fence === undefined) continue;
     if (previousHold?.fence === fence && weight > previousHold.weight)
       report`${from}: the server gave ${{ op }} more weight on ${{ name }} without a new fencing token (${fence})`;
-    if (owners.get(fence) === op) continue;
-    if (firstState !== scriptState) highestBeforeScript = highest;
-    scriptState = firstState;
-    const other = owners.get(fence);
-    if (other !== undefined)
-      report`${from}: the server gave fencing token ${fence} for ${{ name }} to both ${{ op: other }} and ${{ op }}`;
+    if (opByFence.get(fence) === op) continue;
+    if (firstState !== currentScriptState) highestBeforeScript = highestToken;
+    currentScriptState = firstState;
+    const otherOp = opByFence.get(fence);
+    if (otherOp !== undefined)
+      report`${from}: the server gave fencing token ${fence} for ${{ name }} to both ${{ op: otherOp }} and ${{ op }}`;
     else if (!(fence > highestBeforeScript.fence))
       report`${from}: the server gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${highestBeforeScript.fence} to ${{ op: highestBeforeScript.op }}`;
-    owners.set(fence, op);
-    if (fence > highest.fence) highest = { op, fence };
+    opByFence.set(fence, op);
+    if (fence > highestToken.fence) highestToken = { op, fence };
   }
 }
 
-function checkClientFences(lock: LockHistory, report: Report): void {
+function checkClientFences(lock: LockHistory, report: ReportViolation): void {
   const { name } = lock;
   const tokens = lock.granted.flatMap((record) => {
-    const isExempt = exemptFrom(lock, record) < Number.POSITIVE_INFINITY;
+    const isExempt = exclusionExemptFrom(lock, record) < Number.POSITIVE_INFINITY;
     // Infer grant order from arrival order only if the token arrived while its lease was valid. A paused client may
     // receive its token after the lease has ended and later grants have been made. Such a late token can come from a
     // conversion, or from a grant that arrived while the client's clocks were stopped.
@@ -57,45 +57,46 @@ function checkClientFences(lock: LockHistory, report: Report): void {
     return listFences(record, name).map((token) => ({
       ...token,
       fence: granted?.fence ?? token.fence,
-      ordered: !isExempt && token.at <= trustedUntil,
+      hasKnownOrder: !isExempt && token.at <= trustedUntil,
       capacity: record.capacity,
     }));
   });
-  const owners = new Map<number, FencingToken>();
+  const tokenByFence = new Map<number, FencingToken>();
   /** Each token that set a new maximum. */
-  const peaks: FencingToken[] = [];
-  let highestExclusive = NO_TOKEN;
-  let highestOrdered = NO_TOKEN;
+  const peakTokens: FencingToken[] = [];
+  let highestExclusiveToken = NO_FENCING_TOKEN;
+  let highestOrderedToken = NO_FENCING_TOKEN;
 
   for (const token of tokens.sort((a, b) => a.index - b.index)) {
-    const { op, fence, at, ordered, weight } = token;
+    const { op, fence, at, hasKnownOrder, weight } = token;
     if (!Number.isSafeInteger(fence)) {
       report`${at}: ${{ op }} got the invalid fencing token ${fence} for ${{ name }}`;
       continue;
     }
-    const owner = owners.get(fence);
+    const sameFenceToken = tokenByFence.get(fence);
     // A downgrade may keep the same token.
-    if (owner?.op === op && weight <= owner.weight) continue;
-    const exclusive = weight >= token.capacity;
-    const highestConflicting = exclusive ? highestOrdered : highestExclusive;
+    if (sameFenceToken?.op === op && weight <= sameFenceToken.weight) continue;
+    const isExclusive = weight >= token.capacity;
+    const highestConflicting = isExclusive ? highestOrderedToken : highestExclusiveToken;
     const earlierPeakCount = countWhile(
-      peaks.length,
-      (i) => (peaks[i] as FencingToken).index < token.requestIndex,
+      peakTokens.length,
+      (i) => (peakTokens[i] as FencingToken).index < token.requestIndex,
     );
-    const highestBeforeRequest = peaks[earlierPeakCount - 1] ?? NO_TOKEN;
-    const earlier = ordered && highestConflicting.fence >= fence ? highestConflicting : highestBeforeRequest;
-    if (owner && owner.op !== op)
-      report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which ${{ op: owner.op }} already has`;
-    else if (fence <= earlier.fence)
-      report`${at}: the lock gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${earlier.fence} to ${{ op: earlier.op }}`;
-    owners.set(fence, token);
-    if (fence > (peaks.at(-1) ?? NO_TOKEN).fence) peaks.push(token);
-    if (ordered && fence > highestOrdered.fence) highestOrdered = token;
-    if (ordered && exclusive && fence > highestExclusive.fence) highestExclusive = token;
+    const highestBeforeRequest = peakTokens[earlierPeakCount - 1] ?? NO_FENCING_TOKEN;
+    const earlierToken =
+      hasKnownOrder && highestConflicting.fence >= fence ? highestConflicting : highestBeforeRequest;
+    if (sameFenceToken && sameFenceToken.op !== op)
+      report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which ${{ op: sameFenceToken.op }} already has`;
+    else if (fence <= earlierToken.fence)
+      report`${at}: the lock gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${earlierToken.fence} to ${{ op: earlierToken.op }}`;
+    tokenByFence.set(fence, token);
+    if (fence > (peakTokens.at(-1) ?? NO_FENCING_TOKEN).fence) peakTokens.push(token);
+    if (hasKnownOrder && fence > highestOrderedToken.fence) highestOrderedToken = token;
+    if (hasKnownOrder && isExclusive && fence > highestExclusiveToken.fence) highestExclusiveToken = token;
   }
 }
 
-interface Write {
+interface FencedWrite {
   readonly op: Operation;
   readonly fence: number;
 }
@@ -104,20 +105,20 @@ interface Write {
  * Checks that a resource enforces fencing tokens. Once it accepts a write, it must reject writes with a lower token,
  * unless the two leases can coexist. Writes without a token are ignored.
  */
-export const effects: Check = (history, _, report) => {
-  const highestWritesByLock = new Map<string, { any?: Write; exclusive?: Write }>();
+export const fencedWritesCheck: HistoryCheck = (history, _, report) => {
+  const highestWritesByLock = new Map<string, { any?: FencedWrite; exclusive?: FencedWrite }>();
   for (const event of history.events) {
     if (event.type !== "effect" || event.fence === undefined || !event.accepted) continue;
     const { at, op, name, fence } = event;
     const record = history.operations.get(op);
-    const exclusive = !record || weightAt(record, at) >= record.capacity;
+    const isExclusive = !record || weightAt(record, at) >= record.capacity;
     const highestWrites = highestWritesByLock.get(name) ?? {};
     highestWritesByLock.set(name, highestWrites);
-    const highestConflicting = exclusive ? highestWrites.any : highestWrites.exclusive;
+    const highestConflicting = isExclusive ? highestWrites.any : highestWrites.exclusive;
     if (highestConflicting && fence < highestConflicting.fence)
       report`${at}: a write by ${{ op }} to ${{ name }} with fencing token ${fence} was accepted after a write by ${{ op: highestConflicting.op }} with token ${highestConflicting.fence}`;
     if (!highestWrites.any || fence > highestWrites.any.fence) highestWrites.any = { op, fence };
-    if (exclusive && (!highestWrites.exclusive || fence > highestWrites.exclusive.fence))
+    if (isExclusive && (!highestWrites.exclusive || fence > highestWrites.exclusive.fence))
       highestWrites.exclusive = { op, fence };
   }
 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, end, fault, findViolations, serverState } from "../test-support/event-builders.ts";
+import { a1, b1, endEvent, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `agreement` history check", () => {
   const check = (...events: HistoryEvent[]) => findViolations("agreement", [a1.invokes(0), ...events]);
@@ -103,7 +103,7 @@ describe("the `lasting` history check", () => {
 
 describe("the `loss` history check", () => {
   const held = [a1.invokes(0), a1.granted(10, 100)];
-  const check = (...events: HistoryEvent[]) => findViolations("loss", [...held, ...events, end(1000)]);
+  const check = (...events: HistoryEvent[]) => findViolations("loss", [...held, ...events, endEvent(1000)]);
 
   it("reports a holder that detects the loss of its lease late or never", () => {
     expect(check(a1.lost(90))).toEqual([]);
@@ -114,8 +114,10 @@ describe("the `loss` history check", () => {
       "op a1 (client a) had a lease that was only valid until 100, but it did not detect the loss until 130",
     ]);
     expect(check(a1.lost(103)), "within the tolerance").toEqual([]);
-    expect(findViolations("loss", [...held, a1.lost(103), end(1000)], { toleranceMs: 2 })).toHaveLength(1);
-    expect(findViolations("loss", [...held, end(90)]), "before it ends").toEqual([]);
+    expect(findViolations("loss", [...held, a1.lost(103), endEvent(1000)], { toleranceMs: 2 })).toHaveLength(
+      1,
+    );
+    expect(findViolations("loss", [...held, endEvent(90)]), "before it ends").toEqual([]);
   });
 
   it("uses the expiry from the latest extension, and ignores leases released before they expire", () => {

@@ -1,20 +1,20 @@
-import { type Check, formatTime, perLock } from "../check.ts";
+import { formatTime, type HistoryCheck, perLock } from "../check.ts";
 import type { Granted, Releasing } from "../events.ts";
-import { exemptFrom, type History } from "../history.ts";
+import { exclusionExemptFrom, type History } from "../history.ts";
 import { clampWeight, listFences, type OperationRecord } from "../operation-record.ts";
 import type { ServerHold } from "../server-holds.ts";
 import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */
-export const serverAgreement: Check = perLock((lock, _, report) => {
+export const serverAgreementCheck: HistoryCheck = perLock((lock, _, report) => {
   const { name, states, granted, serverHolds } = lock;
   if (states.length === 0) return;
   for (const record of granted) {
     const { op, trustedPeriod } = record;
-    const to = Math.min(trustedPeriod?.to ?? 0, exemptFrom(lock, record));
+    const to = Math.min(trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, record));
     const holds = serverHolds.of(op);
     for (const period of listWeightPeriods(record, to)) {
-      const gap = findGap(period, holds);
+      const gap = findCoverageGap(period, holds);
       if (gap)
         report`${gap.at}: ${{ op }} relied on ${{ name }} from ${{ at: period.from }} until ${{ at: period.to }}, but ${gap.text}`;
     }
@@ -25,7 +25,7 @@ export const serverAgreement: Check = perLock((lock, _, report) => {
   }
 });
 
-function findGap(
+function findCoverageGap(
   { from, to, weight }: WeightPeriod,
   holds: readonly ServerHold[],
 ): { at: number; text: string } | undefined {
@@ -53,7 +53,7 @@ function isExpiryUndetectable({ at, until, clockLagMs }: Granted): boolean {
  * Checks what clients are told about their leases. A newly granted lease has time left on its holder's clocks. A
  * release that ended the lease doesn't report it as lost.
  */
-export const leaseReplies: Check = (history, _, report) => {
+export const leaseRepliesCheck: HistoryCheck = (history, _, report) => {
   for (const { op, granted, lost, trustedPeriod } of history.operations.values())
     if (
       granted &&
@@ -75,12 +75,12 @@ export const leaseReplies: Check = (history, _, report) => {
 };
 
 /** The total weight that the server grants never exceeds the capacity. Expired leases do not count. */
-export const capacity: Check = perLock(({ name, states }, _, report) => {
+export const capacityCheck: HistoryCheck = perLock(({ name, states }, _, report) => {
   for (const { at, holders, capacity } of states) {
-    const live = holders.filter(({ until }) => until > at);
-    const weight = live.reduce((sum, holder) => sum + clampWeight(holder.weight), 0);
-    if (weight > clampWeight(capacity))
-      report`${at}: the server holds ${{ name }} for ${{ ops: live.map(({ op }) => op) }}, with a total weight of ${weight}, which exceeds the capacity of ${capacity}`;
+    const liveHolders = holders.filter(({ until }) => until > at);
+    const totalWeight = liveHolders.reduce((sum, holder) => sum + clampWeight(holder.weight), 0);
+    if (totalWeight > clampWeight(capacity))
+      report`${at}: the server holds ${{ name }} for ${{ ops: liveHolders.map(({ op }) => op) }}, with a total weight of ${totalWeight}, which exceeds the capacity of ${capacity}`;
   }
 });
 
@@ -91,7 +91,7 @@ const MIN_DURATION_FACTOR = 0.97;
  * Without client or server faults, a lease lasts as long as requested, because the client confirms reservations and
  * renews on time.
  */
-export const leaseDuration: Check = (history, { promptMs, aftermathMs = 0 }, report) => {
+export const leaseDurationCheck: HistoryCheck = (history, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   for (const { op, client, invoked, granted, lost } of history.operations.values()) {
     const { lastsMs, ttlMs = 0, claimMs = ttlMs } = invoked;
@@ -113,7 +113,7 @@ export const leaseDuration: Check = (history, { promptMs, aftermathMs = 0 }, rep
  * A holder detects a lost lease by the time the lease expires. A frozen client may detect the loss later, but must do
  * so before the lease is extended. Releasing a lost lease never reports success, unless the loss was undetectable.
  */
-export const lossDetection: Check = (history, { toleranceMs }, report) => {
+export const lossDetectionCheck: HistoryCheck = (history, { toleranceMs }, report) => {
   for (const record of history.operations.values()) {
     const { op, client, granted, trustedPeriod, lost, released, releasing, lateExtension } = record;
     if (!granted || trustedPeriod?.end !== "until") continue;
@@ -122,12 +122,12 @@ export const lossDetection: Check = (history, { toleranceMs }, report) => {
     const reportViolation = (at: number, detail: string) =>
       report`${at}: ${{ op }} had a lease that was only valid until ${{ at: trustedPeriod.to }}, but ${detail}`;
 
-    const isLate =
+    const isLateRelease =
       releasing && releasing.at > deadline && !isLossUndetectable(history, record, releasing, deadline);
-    if (isLate && released?.outcome === "released")
+    if (isLateRelease && released?.outcome === "released")
       reportViolation(released.at, "its release reported success after that");
     const wasFrozen =
-      history.faults.down(client).overlap(trustedPeriod.to, deadline) ||
+      history.faults.downtime(client).overlap(trustedPeriod.to, deadline) ||
       history.faults.clockStopped(client).overlap(granted.at, deadline);
     if (wasFrozen) {
       if (lateExtension && !(lost && lost.at <= lateExtension.at))
@@ -150,10 +150,10 @@ function isLossUndetectable(
   { at, clockLagMs = 0 }: Releasing,
   deadline: number,
 ): boolean {
-  const isStored = (name: string) =>
+  const isLeaseStored = (name: string) =>
     history.names
       .get(name)
       ?.stateAt(at)
       ?.holders.some((holder) => holder.op === op);
-  return at - clockLagMs <= deadline && names.every(isStored);
+  return at - clockLagMs <= deadline && names.every(isLeaseStored);
 }

@@ -1,14 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, end, fault, findViolations, quiet, serverState } from "../test-support/event-builders.ts";
+import {
+  a1,
+  endEvent,
+  fault,
+  findViolations,
+  quietEvent,
+  serverState,
+} from "../test-support/event-builders.ts";
 
 describe("the `leftovers` history check after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
-    findViolations("leftovers", [a1.invokes(0), ...events, end(1000)], { graceMs: 50 });
+    findViolations("leftovers", [a1.invokes(0), ...events, endEvent(1000)], { graceMs: 50 });
   const waits = serverState(20, [], ["a1"]);
 
   it("reports a failed call's lease or queue entry that remains longer than graceMs", () => {
-    const events = [quiet(10), serverState(20, [a1.holds(400, 1)]), a1.failed(100)];
+    const events = [quietEvent(10), serverState(20, [a1.holds(400, 1)]), a1.failed(100)];
     expect(check(...events, serverState(150, []))).toEqual([]);
     expect(check(...events, serverState(160, []))).toEqual([
       'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 160',
@@ -16,24 +23,26 @@ describe("the `leftovers` history check after the last fault", () => {
     expect(check(...events)).toEqual([
       'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 400',
     ]);
-    expect(check(quiet(10), serverState(20, [a1.holds(140, 1)]), a1.failed(100))).toEqual([]);
-    expect(check(quiet(10), waits, a1.unknown(100))).toEqual([
+    expect(check(quietEvent(10), serverState(20, [a1.holds(140, 1)]), a1.failed(100))).toEqual([]);
+    expect(check(quietEvent(10), waits, a1.unknown(100))).toEqual([
       'op a1 (client a) ended with the outcome unknown at 100, but still waits for "x" until 1000',
     ]);
   });
 
   it("accepts a leftover queue entry during faults, after server data loss, or if graceMs isn't set", () => {
-    expect(check(a1.failed(10), waits, quiet(100), serverState(150, []))).toEqual([]);
-    expect(check(a1.failed(10), waits, quiet(100), serverState(160, []))).toHaveLength(1);
-    expect(check(a1.failed(10), fault(15, "exclusion"), waits, quiet(100))).toEqual([]);
-    expect(findViolations("leftovers", [a1.invokes(0), quiet(1), a1.failed(2), waits, end(99)])).toEqual([]);
+    expect(check(a1.failed(10), waits, quietEvent(100), serverState(150, []))).toEqual([]);
+    expect(check(a1.failed(10), waits, quietEvent(100), serverState(160, []))).toHaveLength(1);
+    expect(check(a1.failed(10), fault(15, "exclusion"), waits, quietEvent(100))).toEqual([]);
+    expect(
+      findViolations("leftovers", [a1.invokes(0), quietEvent(1), a1.failed(2), waits, endEvent(99)]),
+    ).toEqual([]);
   });
 });
 
 describe("the `leftovers` history check when every fault is recorded", () => {
   const measures = { promptMs: 50, aftermathMs: 100 };
   const prompt = (...events: HistoryEvent[]) =>
-    findViolations("leftovers", [a1.invokes(0), ...events, end(2000)], measures);
+    findViolations("leftovers", [a1.invokes(0), ...events, endEvent(2000)], measures);
   const held = serverState(20, [a1.holds(1500, 1)]);
 
   it("reports a failed call's lease that remains after promptMs, allowing more time after a fault", () => {
@@ -55,7 +64,7 @@ describe("the `leftovers` history check when every fault is recorded", () => {
 
   it("ignores expired queue entries", () => {
     const left = (waitMs: number) => {
-      const events = [a1.invokes(0, { waitMs }), serverState(20, [], ["a1"]), a1.failed(100), end(2000)];
+      const events = [a1.invokes(0, { waitMs }), serverState(20, [], ["a1"]), a1.failed(100), endEvent(2000)];
       return findViolations("leftovers", events, { ...measures, placesEnd: true });
     };
     expect(left(40)).toEqual([]);
@@ -95,9 +104,9 @@ describe("the `leftovers` history check when every fault is recorded", () => {
 });
 
 it("the `leaks` history check reports keys that remain on the server at the end", () => {
-  expect(findViolations("leaks", [end(10)])).toEqual([]);
+  expect(findViolations("leaks", [endEvent(10)])).toEqual([]);
   expect(findViolations("leaks", [])).toEqual([]);
-  expect(findViolations("leaks", [end(10, 2)])).toEqual([
+  expect(findViolations("leaks", [endEvent(10, 2)])).toEqual([
     "the server still has 2 keys after everything ended and expired",
   ]);
 });

@@ -1,4 +1,4 @@
-import { type Check, perLock, type ResolvedCheckOptions } from "../check.ts";
+import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check.ts";
 import type { Operation, ServerState } from "../events.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
@@ -11,34 +11,37 @@ import type { OperationRecord } from "../operation-record.ts";
  * - If the history records all faults, it's `promptMs` after the operation failed. If a client or server fault
  *   interferes, the deadline moves to soon after that fault.
  */
-export const leftovers: Check = perLock(({ history, name, states, serverHolds }, checkOptions, report) => {
-  const { operations, faults, lastAt } = history;
-  const deadlines = new Map<OperationRecord, RemovalDeadline | undefined>();
-  const reported = new Set<string>();
-  states.forEach(({ at, holders, queue }, i) => {
-    const nextAt = states[i + 1]?.at ?? lastAt;
-    const checkEntry = (op: string, until: number, action: string) => {
-      const record = operations.get(op);
-      if (!record || reported.has(op)) return;
-      if (!deadlines.has(record)) deadlines.set(record, findRemovalDeadline(history, record, checkOptions));
-      const removal = deadlines.get(record);
-      if (!removal || until <= removal.deadline || faults.exclusion.overlap(record.invoked.at, at)) return;
-      // The server may forget a released operation after `remembered` later grants. Count those grants from when the
-      // server ended the lease, which may be long before the client got the response.
-      const endedAt = Math.min(removal.at, ...serverHolds.of(op).map(({ to }) => to));
-      const { remembered = Number.POSITIVE_INFINITY } = checkOptions;
-      if (record.released && serverHolds.countEndedBetween(endedAt, at) >= remembered) return;
-      if (record.ended?.turnedAway && !wasCreatedByOwnRequest(states, op, record.ended.at)) return;
-      reported.add(op);
-      report`${Math.max(at, removal.deadline)}: ${{ op }} ${removal.how} at ${{ at: removal.at }}, but still ${action} ${{ name }} until ${{ at: until }}`;
-    };
-    for (const { op, until } of holders) checkEntry(op, Math.min(until, nextAt), "holds");
-    for (const { op } of queue) {
-      const entryExpiry = checkOptions.placesEnd ? findQueueEntryExpiry(operations.get(op)) : nextAt;
-      checkEntry(op, Math.min(nextAt, entryExpiry), "waits for");
-    }
-  });
-});
+export const leftoversCheck: HistoryCheck = perLock(
+  ({ history, name, states, serverHolds }, checkOptions, report) => {
+    const { operations, faults, lastAt } = history;
+    const removalDeadlines = new Map<OperationRecord, RemovalDeadline | undefined>();
+    const reportedOps = new Set<string>();
+    states.forEach(({ at, holders, queue }, i) => {
+      const nextAt = states[i + 1]?.at ?? lastAt;
+      const checkEntry = (op: string, until: number, action: string) => {
+        const record = operations.get(op);
+        if (!record || reportedOps.has(op)) return;
+        if (!removalDeadlines.has(record))
+          removalDeadlines.set(record, findRemovalDeadline(history, record, checkOptions));
+        const removal = removalDeadlines.get(record);
+        if (!removal || until <= removal.deadline || faults.exclusion.overlap(record.invoked.at, at)) return;
+        // The server may forget a released operation after `remembered` later grants. Count those grants from when the
+        // server ended the lease, which may be long before the client got the response.
+        const endedAt = Math.min(removal.at, ...serverHolds.of(op).map(({ to }) => to));
+        const { remembered = Number.POSITIVE_INFINITY } = checkOptions;
+        if (record.released && serverHolds.countEndedBetween(endedAt, at) >= remembered) return;
+        if (record.ended?.turnedAway && !wasCreatedByOwnRequest(states, op, record.ended.at)) return;
+        reportedOps.add(op);
+        report`${Math.max(at, removal.deadline)}: ${{ op }} ${removal.outcomeText} at ${{ at: removal.at }}, but still ${action} ${{ name }} until ${{ at: until }}`;
+      };
+      for (const { op, until } of holders) checkEntry(op, Math.min(until, nextAt), "holds");
+      for (const { op } of queue) {
+        const entryExpiry = checkOptions.placesEnd ? findQueueEntryExpiry(operations.get(op)) : nextAt;
+        checkEntry(op, Math.min(nextAt, entryExpiry), "waits for");
+      }
+    });
+  },
+);
 
 /** The server's clock may be slower by this factor. */
 const SLOW_CLOCK_FACTOR = 1.02;
@@ -53,7 +56,7 @@ function findQueueEntryExpiry(record: OperationRecord | undefined): number {
 
 interface RemovalDeadline {
   readonly at: number;
-  readonly how: string;
+  readonly outcomeText: string;
   readonly deadline: number;
 }
 
@@ -65,17 +68,17 @@ function findRemovalDeadline(
   const { ended, granted, released, handed } = record;
   const client = handed?.to ?? record.client;
   if (ended && !granted) {
-    const how = `ended with the outcome ${ended.type}`;
-    return { at: ended.at, how, deadline: cleanupDeadline(history, client, ended.at, checkOptions) };
+    const outcomeText = `ended with the outcome ${ended.type}`;
+    return { at: ended.at, outcomeText, deadline: cleanupDeadline(history, client, ended.at, checkOptions) };
   }
   // A release has a deadline only if the history records all faults, because a fault could have dropped the request.
   if (!released || checkOptions.promptMs === undefined) return undefined;
-  const how = `finished releasing (outcome: ${released.outcome})`;
+  const outcomeText = `finished releasing (outcome: ${released.outcome})`;
   const deadline =
     released.outcome === "released"
       ? released.at
       : cleanupDeadline(history, client, released.at, checkOptions);
-  return { at: released.at, how, deadline };
+  return { at: released.at, outcomeText, deadline };
 }
 
 /**
@@ -84,11 +87,11 @@ function findRemovalDeadline(
  * still on its way to the client.
  */
 function wasCreatedByOwnRequest(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
-  const earlier = states.filter(({ at }) => at <= endedAt);
+  const earlierStates = states.filter(({ at }) => at <= endedAt);
   const lacksOperation = ({ holders, queue, aside = [] }: ServerState) =>
     [...holders, ...queue, ...aside].every((entry) => entry.op !== op);
-  const first = earlier[earlier.findLastIndex(lacksOperation) + 1];
-  return first !== undefined && !first.byDuplicate;
+  const creatingState = earlierStates[earlierStates.findLastIndex(lacksOperation) + 1];
+  return creatingState !== undefined && !creatingState.byDuplicate;
 }
 
 function cleanupDeadline(
@@ -101,7 +104,7 @@ function cleanupDeadline(
     return quietAt === undefined ? Number.POSITIVE_INFINITY : Math.max(quietAt, at) + graceMs;
   // Include faults from just before the call ended, because that's when it sent its last requests.
   const sentAt = at - promptMs;
-  const clientFaults = faults.affecting(client);
+  const clientFaults = faults.affectingClient(client);
   if (!clientFaults.overlap(sentAt, at + promptMs)) {
     // Cleanup may have to wait for an earlier request whose response was lost.
     const lastFaultAt = clientFaults.latestEndAt(at);
@@ -114,7 +117,7 @@ function cleanupDeadline(
 }
 
 /** After all operations have ended and all TTLs have passed, the server stores nothing. */
-export const leaks: Check = ({ end }, _, report) => {
+export const leakedKeysCheck: HistoryCheck = ({ end }, _, report) => {
   if (end && end.keys !== 0)
     report`${end.at}: the server still has ${end.keys} keys after everything ended and expired`;
 };

@@ -4,16 +4,17 @@ import {
   a1,
   b1,
   c1,
-  end,
+  endEvent,
   fault,
   findViolations,
-  quiet,
+  quietEvent,
   serverState,
 } from "../test-support/event-builders.ts";
 
 describe("the `liveness` history check", () => {
-  const open = [a1.invokes(0), quiet(10)];
-  const check = (...events: HistoryEvent[]) => findViolations("liveness", [...open, ...events, end(1000)]);
+  const open = [a1.invokes(0), quietEvent(10)];
+  const check = (...events: HistoryEvent[]) =>
+    findViolations("liveness", [...open, ...events, endEvent(1000)]);
 
   it("reports a call that never completes after faults have stopped", () => {
     expect(check()).toEqual([
@@ -22,7 +23,7 @@ describe("the `liveness` history check", () => {
     for (const ends of [a1.granted(900, 950), a1.failed(900), a1.unknown(900)])
       expect(check(ends), ends.type).toEqual([]);
     expect(check(fault(500, "client", { client: "a", until: 5000 })), "dead").toEqual([]);
-    expect(findViolations("liveness", [a1.invokes(0), end(1000)]), "during faults").toEqual([]);
+    expect(findViolations("liveness", [a1.invokes(0), endEvent(1000)]), "during faults").toEqual([]);
   });
 
   it("reports a call that takes longer than livenessMs after faults stop, unless the history is cut short", () => {
@@ -32,7 +33,7 @@ describe("the `liveness` history check", () => {
     expect(within(180, a1.failed(200))).toEqual([
       "op a1 (client a) was invoked at 0 and did not end until 200, though there were no faults after 10",
     ]);
-    expect(within(180, end(100))).toHaveLength(1);
+    expect(within(180, endEvent(100))).toHaveLength(1);
     expect(within(180)).toEqual([]);
   });
 });
@@ -69,38 +70,38 @@ describe("the `liveness` history check when every fault is recorded", () => {
 
 describe("the `stalls` history check after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
-    findViolations("stalls", [a1.invokes(0), b1.invokes(0), ...events, end(1000)], { idleMs: 50 });
+    findViolations("stalls", [a1.invokes(0), b1.invokes(0), ...events, endEvent(1000)], { idleMs: 50 });
   const waits = serverState(10, [], ["a1"]);
 
   it("reports a lock that stays free longer than idleMs while a client waits", () => {
     const held = serverState(10, [c1.holds(100, 1)], ["a1"]);
-    expect(check(quiet(5), held, serverState(150, [a1.holds(200, 2)]))).toEqual([]);
-    expect(check(quiet(5), held, serverState(160, [a1.holds(200, 2)]))).toEqual([
+    expect(check(quietEvent(5), held, serverState(150, [a1.holds(200, 2)]))).toEqual([]);
+    expect(check(quietEvent(5), held, serverState(160, [a1.holds(200, 2)]))).toEqual([
       '"x" was free from 100 until 160 while op a1 (client a) waited for it',
     ]);
-    expect(check(quiet(5), held)).toHaveLength(1);
+    expect(check(quietEvent(5), held)).toHaveLength(1);
   });
 
   it("measures idle time from when the lock became free, even if more clients join the queue", () => {
     const joins = serverState(50, [], ["a1", "b1"]);
     expect(
-      check(quiet(5), waits, joins, serverState(70, [a1.holds(90, 1)], ["b1"]), serverState(91, [])),
+      check(quietEvent(5), waits, joins, serverState(70, [a1.holds(90, 1)], ["b1"]), serverState(91, [])),
     ).toHaveLength(1);
   });
 
   it("accepts an idle lock during faults, or if every waiter died, gave up, or already got the lock", () => {
     const dead = fault(6, "client", { client: "a", until: 2000 });
-    expect(check(waits, quiet(970))).toEqual([]);
-    expect(check(quiet(5), dead, waits)).toEqual([]);
-    expect(check(quiet(5), dead, serverState(10, [], ["a1", "b1"]))).toHaveLength(1);
-    expect(check(quiet(5), a1.failed(6), waits)).toEqual([]);
-    expect(check(quiet(5), a1.granted(6, 9), waits)).toEqual([]);
+    expect(check(waits, quietEvent(970))).toEqual([]);
+    expect(check(quietEvent(5), dead, waits)).toEqual([]);
+    expect(check(quietEvent(5), dead, serverState(10, [], ["a1", "b1"]))).toHaveLength(1);
+    expect(check(quietEvent(5), a1.failed(6), waits)).toEqual([]);
+    expect(check(quietEvent(5), a1.granted(6, 9), waits)).toEqual([]);
   });
 });
 
 describe("the `stalls` history check when every fault is recorded", () => {
   const calm = (...events: HistoryEvent[]) =>
-    findViolations("stalls", [a1.invokes(0), ...events, end(1000)], { promptMs: 10, aftermathMs: 100 });
+    findViolations("stalls", [a1.invokes(0), ...events, endEvent(1000)], { promptMs: 10, aftermathMs: 100 });
   const waits = serverState(200, [c1.holds(400, 1)], ["a1"]);
   const late = serverState(510, [a1.holds(600, 2)]);
 

@@ -1,21 +1,21 @@
-import { type Check, formatTime, perLock } from "../check.ts";
+import { formatTime, type HistoryCheck, perLock } from "../check.ts";
 import type { Fault, Operation } from "../events.ts";
 import { availableAt } from "../server-holds.ts";
 
-export const liveness: Check = (history, checkOptions, report) => {
+export const livenessCheck: HistoryCheck = (history, checkOptions, report) => {
   checkCallsEnd(history, checkOptions, report);
   checkWaitTimeouts(history, checkOptions, report);
 };
 
 /** After the last fault, each call ends, unless its client is dead. */
-const checkCallsEnd: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
+const checkCallsEnd: HistoryCheck = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
   const { quietAt, operations, faults, end, lastAt } = history;
   if (quietAt === undefined) return;
   for (const { op, client, invoked, granted, ended } of operations.values()) {
     const startedAt = Math.max(quietAt, invoked.at);
     const deadline = Math.min(startedAt + livenessMs, end?.at ?? Number.POSITIVE_INFINITY);
     const endedAt = granted?.at ?? ended?.at ?? Number.POSITIVE_INFINITY;
-    if (deadline > lastAt || endedAt <= deadline || faults.down(client).overlap(startedAt, deadline))
+    if (deadline > lastAt || endedAt <= deadline || faults.downtime(client).overlap(startedAt, deadline))
       continue;
     const endText = Number.isFinite(endedAt) ? `did not end until ${formatTime(endedAt)}` : "never ended";
     report`${deadline}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${endText}, though there were no faults after ${{ at: quietAt }}`;
@@ -30,17 +30,17 @@ const SLOW_CLOCK_FACTOR = 1.02;
  * frozen when the time runs out, the wait must end as soon as the client resumes. The client may start counting
  * `waitMs` at the first response, because a Worker can't know the time before then.
  */
-const checkWaitTimeouts: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
+const checkWaitTimeouts: HistoryCheck = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   for (const record of operations.values()) {
     const { op, client, names, invoked, granted, ended } = record;
     const endedAt = (granted ?? ended)?.at;
     if (invoked.waitMs === undefined || endedAt === undefined || names.length > 1) continue;
     const responseDeadline = invoked.at + promptMs;
-    const down = faults.down(client);
+    const downtime = faults.downtime(client);
     const waitDeadline = responseDeadline + invoked.waitMs * SLOW_CLOCK_FACTOR;
-    if (endedAt <= waitDeadline + promptMs || down.overlap(endedAt - promptMs, endedAt)) continue;
-    if (down.startsBetween(invoked.at, responseDeadline)) continue;
+    if (endedAt <= waitDeadline + promptMs || downtime.overlap(endedAt - promptMs, endedAt)) continue;
+    if (downtime.startsBetween(invoked.at, responseDeadline)) continue;
     if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(preservesWaitTimeout)) continue;
     report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} with a maximum wait of ${invoked.waitMs} ms, but did not end until ${{ at: endedAt }}`;
   }
@@ -59,7 +59,7 @@ function preservesWaitTimeout({ breaks, only, clockStopped }: Fault): boolean {
  * free for at most `idleMs`. If the history records all faults, the lock may stay free for at most `promptMs`, unless a
  * fault affects that waiter.
  */
-export const stalls: Check = (history, checkOptions, report) => {
+export const stallsCheck: HistoryCheck = (history, checkOptions, report) => {
   checkIdleAfterFaults(history, checkOptions, report);
   checkFaultFreeStalls(history, checkOptions, report);
 };
@@ -70,50 +70,52 @@ const checkIdleAfterFaults = perLock(({ history, name, states }, { idleMs }, rep
   let freeSince: { first: Operation; at: number } | undefined;
   states.forEach((state, i) => {
     const nextAt = states[i + 1]?.at ?? lastAt;
-    const first = state.queue[0] && operations.get(state.queue[0].op);
-    const freeAt = first ? Math.max(availableAt(state, first.weight), quietAt) : Number.POSITIVE_INFINITY;
-    if (!first || freeAt >= nextAt) {
+    const firstWaiter = state.queue[0] && operations.get(state.queue[0].op);
+    const freeAt = firstWaiter
+      ? Math.max(availableAt(state, firstWaiter.weight), quietAt)
+      : Number.POSITIVE_INFINITY;
+    if (!firstWaiter || freeAt >= nextAt) {
       freeSince = undefined;
       return;
     }
-    if (freeSince?.first !== first.op) freeSince = { first: first.op, at: freeAt };
+    if (freeSince?.first !== firstWaiter.op) freeSince = { first: firstWaiter.op, at: freeAt };
     const from = freeSince.at;
     // The lock may stay free if no waiter is polling. A waiter doesn't poll if it's dead, or if it already acquired the
     // lock and its queue entry came from a late duplicate request.
     const hasLiveWaiter = state.queue.some(({ op }) => {
       const record = operations.get(op);
       if (!record || record.ended || (record.granted && record.granted.at <= from)) return false;
-      return !faults.down(record.client).overlap(from, nextAt);
+      return !faults.downtime(record.client).overlap(from, nextAt);
     });
     if (!hasLiveWaiter || nextAt <= from + idleMs) return;
-    report`${from + idleMs}: ${{ name }} was free from ${{ at: from }} until ${{ at: nextAt }} while ${{ op: first.op }} waited for it`;
+    report`${from + idleMs}: ${{ name }} was free from ${{ at: from }} until ${{ at: nextAt }} while ${{ op: firstWaiter.op }} waited for it`;
   });
 });
 
 const checkFaultFreeStalls = perLock(({ history, name, states }, { promptMs, aftermathMs }, report) => {
   if (promptMs === undefined || aftermathMs === undefined) return;
   const { operations, faults, lastAt } = history;
-  let first: { readonly op: Operation; readonly since: number; free: number } | undefined;
+  let firstWaiter: { readonly op: Operation; readonly since: number; free: number } | undefined;
   states.forEach((state, i) => {
     const record = state.queue[0] && operations.get(state.queue[0].op);
     if (!record) {
-      first = undefined;
+      firstWaiter = undefined;
       return;
     }
     const { op, client, weight, ended, granted } = record;
     const nextAt = states[i + 1]?.at ?? lastAt;
-    const free = availableAt(state, weight);
-    if (first?.op !== op) first = { op, since: state.at, free };
+    const freeAt = availableAt(state, weight);
+    if (firstWaiter?.op !== op) firstWaiter = { op, since: state.at, free: freeAt };
     // If the lock was already free and nobody jumped the queue, keep the earlier time.
-    else if (first.free > state.at || free > state.at) first.free = free;
-    const deadline = first.free + promptMs;
+    else if (firstWaiter.free > state.at || freeAt > state.at) firstWaiter.free = freeAt;
+    const deadline = firstWaiter.free + promptMs;
     if (deadline >= nextAt || (ended && ended.at <= deadline) || (granted && granted.at <= deadline)) return;
     if (
-      faults.wasAffected(client, first.since, deadline, aftermathMs) ||
-      faults.missingMessages(client).overlap(first.since, deadline)
+      faults.wasAffected(client, firstWaiter.since, deadline, aftermathMs) ||
+      faults.missingMessages(client).overlap(firstWaiter.since, deadline)
     )
       return;
-    report`${deadline}: ${{ name }} was free from ${{ at: first.free }} until ${{ at: nextAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
-    first = { op, since: nextAt, free: Number.POSITIVE_INFINITY };
+    report`${deadline}: ${{ name }} was free from ${{ at: firstWaiter.free }} until ${{ at: nextAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
+    firstWaiter = { op, since: nextAt, free: Number.POSITIVE_INFINITY };
   });
 });

@@ -1,4 +1,4 @@
-import { type Check, perLock } from "../check.ts";
+import { type HistoryCheck, perLock } from "../check.ts";
 import type { ServerState } from "../events.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
@@ -8,26 +8,26 @@ import { availableAt } from "../server-holds.ts";
  * Without faults, a non-waiting call is rejected only if someone blocks it. A lease that the same client already
  * released doesn't count, even if the release is still in flight.
  */
-export const rejections: Check = perLock((lock, { promptMs, aftermathMs = 0 }, report) => {
+export const rejectionsCheck: HistoryCheck = perLock((lock, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
   const { history, name, states } = lock;
   for (const record of lock.asked) {
     const { op, client, invoked, ended, waits, names } = record;
     if (waits || names.length > 1 || ended?.type !== "failed") continue;
-    const first = lock.stateAt(invoked.at);
-    if (!first || isBlocked(history, first, record)) continue;
-    const later = states.filter(({ at }) => at > invoked.at && at <= ended.at);
-    if (later.some((state) => isBlocked(history, state, record))) continue;
+    const initialState = lock.stateAt(invoked.at);
+    if (!initialState || isBlocked(history, initialState, record)) continue;
+    const laterStates = states.filter(({ at }) => at > invoked.at && at <= ended.at);
+    if (laterStates.some((state) => isBlocked(history, state, record))) continue;
     if (history.faults.wasAffected(client, invoked.at - promptMs, ended.at, aftermathMs)) continue;
     report`${ended.at}: ${{ op }} was denied ${{ name }} at ${{ at: ended.at }}, with no other holders or waiters`;
   }
 });
 
 function isBlocked({ operations }: History, state: ServerState, call: OperationRecord): boolean {
-  const others = state.holders.filter(({ op }) => {
+  const blockingHolders = state.holders.filter(({ op }) => {
     const { client, released, lost, handed } = operations.get(op) ?? {};
     return client !== call.client || !released || released.index > call.invoked.index || lost || handed;
   });
   const from = Math.max(state.at, call.invoked.at);
-  return state.queue.length > 0 || availableAt({ ...state, holders: others }, call.weight) > from;
+  return state.queue.length > 0 || availableAt({ ...state, holders: blockingHolders }, call.weight) > from;
 }

@@ -1,4 +1,4 @@
-import { type Check, perLock } from "../check.ts";
+import { type HistoryCheck, perLock } from "../check.ts";
 import type { LockHistory } from "../history.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
 
@@ -10,30 +10,32 @@ import { clampWeight, type OperationRecord } from "../operation-record.ts";
  * looks only at the server state when the call returns. A later extension doesn't count, because the client might never
  * send it.
  */
-export const fullTtl: Check = perLock((lock, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
-  if (travelMs === undefined) return;
-  const { history, name, serverHolds } = lock;
-  for (const record of lock.granted) {
-    const { op, invoked, granted } = record;
-    const holder = granted && holderAt(lock, record, granted.at);
-    if (!granted || !holder || invoked.ttlMs === undefined) continue;
-    const holdStart =
-      serverHolds.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
-    // If a fault may have delayed the lease on its way to the caller, count the TTL from when the server granted it. In
-    // a call for multiple locks, any fault can cause such a delay: one lock is already held while the request for
-    // another is retried.
-    const isLate =
-      record.names.length > 1
-        ? history.faults.wasAffected(record.client, holdStart, granted.at, aftermathMs)
-        : history.faults.delayedResponses(record.client).overlap(holdStart, granted.at);
-    const ttlStart = isLate ? holdStart : Math.max(holdStart, granted.at - travelMs);
-    if (holder.until >= ttlStart + invoked.ttlMs - toleranceMs) continue;
-    report`${granted.at}: ${{ op }} requested a TTL of ${invoked.ttlMs} ms on ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
-  }
-});
+export const fullTtlCheck: HistoryCheck = perLock(
+  (lock, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
+    if (travelMs === undefined) return;
+    const { history, name, serverHolds } = lock;
+    for (const record of lock.granted) {
+      const { op, invoked, granted } = record;
+      const holder = granted && holderAt(lock, record, granted.at);
+      if (!granted || !holder || invoked.ttlMs === undefined) continue;
+      const holdStartedAt =
+        serverHolds.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
+      // If a fault may have delayed the lease on its way to the caller, count the TTL from when the server granted it. In
+      // a call for multiple locks, any fault can cause such a delay: one lock is already held while the request for
+      // another is retried.
+      const mayBeDelayed =
+        record.names.length > 1
+          ? history.faults.wasAffected(record.client, holdStartedAt, granted.at, aftermathMs)
+          : history.faults.delayedResponses(record.client).overlap(holdStartedAt, granted.at);
+      const ttlStartedAt = mayBeDelayed ? holdStartedAt : Math.max(holdStartedAt, granted.at - travelMs);
+      if (holder.until >= ttlStartedAt + invoked.ttlMs - toleranceMs) continue;
+      report`${granted.at}: ${{ op }} requested a TTL of ${invoked.ttlMs} ms on ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
+    }
+  },
+);
 
 /** Checks that no view of a lease reports more weight or a later expiration than the server has at that moment. */
-export const leaseViews: Check = perLock((lock, _, report) => {
+export const leaseViewsCheck: HistoryCheck = perLock((lock, _, report) => {
   const { history, name, states } = lock;
   if (states.length === 0) return;
   for (const record of lock.granted)
@@ -50,23 +52,24 @@ export const leaseViews: Check = perLock((lock, _, report) => {
 });
 
 /** After a lease with a lock-delay expires, nobody acquires the lock until the delay passes. */
-export const lockDelay: Check = perLock(
+export const lockDelayCheck: HistoryCheck = perLock(
   ({ history, name, granted, serverHolds }, { toleranceMs }, report) => {
     const { faults } = history;
     for (const { op, client, invoked, granted: grantEvent, lost, releasing } of granted) {
       const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
-      const last = serverHolds.of(op).at(-1);
-      if (lockDelayMs === 0 || !grantEvent || !last || last.removedAt !== undefined) continue;
+      const lastHold = serverHolds.of(op).at(-1);
+      if (lockDelayMs === 0 || !grantEvent || !lastHold || lastHold.removedAt !== undefined) continue;
       // Skip a lease that the server granted to a late duplicate request, without the caller's knowledge.
-      if (last.from > grantEvent.at && !last.previousHold) continue;
-      const next = serverHolds.all.find(({ from, previousHold }) => from >= last.to && !previousHold);
-      if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
+      if (lastHold.from > grantEvent.at && !lastHold.previousHold) continue;
+      const nextHold = serverHolds.all.find(({ from, previousHold }) => from >= lastHold.to && !previousHold);
+      if (!nextHold || nextHold.from >= lastHold.to + lockDelayMs - toleranceMs) continue;
       // A release ends the lock-delay even if the lease has already expired. A client also sends a release automatically
       // when it stops renewing or is closed, so skip those cases too.
-      const wasAutoReleased = lost && (lastsMs > ttlMs || faults.affecting(client).overlap(lost.at, lost.at));
-      if (wasAutoReleased || (releasing && releasing.at <= next.from)) continue;
-      if (faults.exclusion.overlap(invoked.at, next.from)) continue;
-      report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease held by ${{ op }} had expired at ${{ at: last.to }} and its lock delay of ${lockDelayMs} ms had not passed`;
+      const mayHaveAutoReleased =
+        lost && (lastsMs > ttlMs || faults.affectingClient(client).overlap(lost.at, lost.at));
+      if (mayHaveAutoReleased || (releasing && releasing.at <= nextHold.from)) continue;
+      if (faults.exclusion.overlap(invoked.at, nextHold.from)) continue;
+      report`${nextHold.from}: ${{ op: nextHold.op }} was granted ${{ name }} at ${{ at: nextHold.from }}, though the lease held by ${{ op }} had expired at ${{ at: lastHold.to }} and its lock delay of ${lockDelayMs} ms had not passed`;
     }
   },
 );

@@ -4,7 +4,7 @@ import {
   a1,
   b1,
   c1,
-  end,
+  endEvent,
   eventsFor,
   fault,
   findViolations,
@@ -157,7 +157,7 @@ describe("the `places` history check (queue entries)", () => {
 describe("the `wake-ups` history check", () => {
   const waits = [a1.invokes(0, { claimMs: 100, ttlMs: 1000 }), serverState(10, [b1.holds(500, 1)], ["a1"])];
   const check = (...events: HistoryEvent[]) =>
-    findViolations("wake-ups", [...waits, ...events, end(2000)], { promptMs: 50, aftermathMs: 30 });
+    findViolations("wake-ups", [...waits, ...events, endEvent(2000)], { promptMs: 50, aftermathMs: 30 });
   const letIn = serverState(200, [a1.holds(300, 2)]);
 
   it("reports a waiter that doesn't learn of its grant before the claim window ends", () => {

@@ -1,13 +1,13 @@
-export class Budget {
+export class StepBudget {
   spent = 0;
-  readonly #steps: number;
+  readonly #maxSteps: number;
 
-  constructor(steps: number) {
-    this.#steps = steps;
+  constructor(maxSteps: number) {
+    this.#maxSteps = maxSteps;
   }
 
   /** Returns false if the budget is exhausted, leaving results incomplete. */
   spend(): boolean {
-    return ++this.spent <= this.#steps;
+    return ++this.spent <= this.#maxSteps;
   }
 }

@@ -1,43 +1,43 @@
 import type { HistoryEvent } from "../events.ts";
 import { countWhile, Intervals } from "../fault-intervals.ts";
-import { exemptFrom, type LockHistory } from "../history.ts";
+import { exclusionExemptFrom, type LockHistory } from "../history.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
-import type { Budget } from "./budget.ts";
+import type { StepBudget } from "./budget.ts";
 
 /** An immutable candidate state: who holds the lock and what's still undecided. */
-export interface Configuration {
+export interface CandidateState {
   readonly used: number;
   readonly held: readonly SearchItem[];
   /** Acquire calls that have started but haven't taken effect yet. */
   readonly open: readonly SearchItem[];
   /** Rejected calls that have no known cause yet: so far, the lock has always had room for their weight. */
-  readonly unexplained: readonly SearchItem[];
+  readonly unexplainedRejections: readonly SearchItem[];
 }
 
-export const EMPTY_CONFIGURATION: Configuration = { used: 0, held: [], open: [], unexplained: [] };
+export const INITIAL_STATE: CandidateState = { used: 0, held: [], open: [], unexplainedRejections: [] };
 
 export interface SearchLimits {
   readonly capacity: number;
-  readonly budget: Budget;
+  readonly budget: StepBudget;
 }
 
-export function encodeKey({ held, open, unexplained }: Configuration): string {
-  const ids = (items: readonly SearchItem[]) =>
+export function encodeStateKey({ held, open, unexplainedRejections }: CandidateState): string {
+  const joinIds = (items: readonly SearchItem[]) =>
     items
       .map(({ id }) => id)
       .sort((a, b) => a - b)
       .join();
-  return `${ids(held)};${ids(open)};${ids(unexplained)}`;
+  return `${joinIds(held)};${joinIds(open)};${joinIds(unexplainedRejections)}`;
 }
 
-export function afterCall(before: Configuration, item: SearchItem, capacity: number): Configuration {
-  if (item.kind !== "refusal") return { ...before, open: [...before.open, item] };
-  if (before.used + item.weight > capacity) return before;
-  return { ...before, unexplained: [...before.unexplained, item] };
+export function afterCall(state: CandidateState, item: SearchItem, capacity: number): CandidateState {
+  if (item.kind !== "refusal") return { ...state, open: [...state.open, item] };
+  if (state.used + item.weight > capacity) return state;
+  return { ...state, unexplainedRejections: [...state.unexplainedRejections, item] };
 }
 
-export function afterRelease(before: Configuration, item: SearchItem): Configuration {
-  return { ...before, used: before.used - item.weight, held: before.held.filter((other) => other !== item) };
+export function afterRelease(state: CandidateState, item: SearchItem): CandidateState {
+  return { ...state, used: state.used - item.weight, held: state.held.filter((other) => other !== item) };
 }
 
 /**
@@ -46,47 +46,48 @@ export function afterRelease(before: Configuration, item: SearchItem): Configura
  * rejection.
  */
 export function afterAcquiring(
-  before: Configuration,
+  state: CandidateState,
   item: SearchItem,
   { capacity, budget }: SearchLimits,
   position: number,
-): Configuration[] {
-  const shortfall = before.used + item.weight - capacity;
-  const releasable = shortfall > 0 ? before.held.filter(({ free }) => free <= position) : [];
-  return minimalReleaseSets(releasable, shortfall, budget).map((releasing) => {
-    const used = before.used + item.weight - releasing.reduce((sum, { weight }) => sum + weight, 0);
+): CandidateState[] {
+  const weightToFree = state.used + item.weight - capacity;
+  const releasableHolders = weightToFree > 0 ? state.held.filter(({ free }) => free <= position) : [];
+  return minimalReleaseSets(releasableHolders, weightToFree, budget).map((releaseSet) => {
+    const used = state.used + item.weight - releaseSet.reduce((sum, { weight }) => sum + weight, 0);
     return {
       used,
-      held: [...before.held.filter((other) => !releasing.includes(other)), item],
-      open: before.open.filter((other) => other !== item),
-      unexplained: before.unexplained.filter(({ weight }) => used + weight <= capacity),
+      held: [...state.held.filter((other) => !releaseSet.includes(other)), item],
+      open: state.open.filter((other) => other !== item),
+      unexplainedRejections: state.unexplainedRejections.filter(({ weight }) => used + weight <= capacity),
     };
   });
 }
 
 /** The minimal sets of holders whose release frees enough capacity. */
 function minimalReleaseSets(
-  releasable: readonly SearchItem[],
-  shortfall: number,
-  budget: Budget,
+  releasableHolders: readonly SearchItem[],
+  weightToFree: number,
+  budget: StepBudget,
 ): readonly (readonly SearchItem[])[] {
-  if (shortfall <= 0) return [[]];
+  if (weightToFree <= 0) return [[]];
   if (!budget.spend()) return [];
-  const [first, ...others] = releasable;
-  if (!first) return [];
+  const [firstHolder, ...otherHolders] = releasableHolders;
+  if (!firstHolder) return [];
   // If all weights are equal, release those that must end first.
-  if (others.every(({ weight }) => weight === first.weight)) {
-    const count = Math.ceil(shortfall / first.weight);
-    return count > releasable.length ? [] : [[...releasable].sort((a, b) => a.gone - b.gone).slice(0, count)];
+  if (otherHolders.every(({ weight }) => weight === firstHolder.weight)) {
+    const count = Math.ceil(weightToFree / firstHolder.weight);
+    return count > releasableHolders.length
+      ? []
+      : [[...releasableHolders].sort((a, b) => a.gone - b.gone).slice(0, count)];
   }
-  const withFirst = minimalReleaseSets(others, shortfall - first.weight, budget).map((rest) => [
-    first,
-    ...rest,
-  ]);
+  const setsWithFirst = minimalReleaseSets(otherHolders, weightToFree - firstHolder.weight, budget).map(
+    (rest) => [firstHolder, ...rest],
+  );
   const totalWeight = (set: readonly SearchItem[]) => set.reduce((sum, { weight }) => sum + weight, 0);
   const isMinimal = (set: readonly SearchItem[]) =>
-    set.every(({ weight }) => totalWeight(set) - weight < shortfall);
-  return [...minimalReleaseSets(others, shortfall, budget), ...withFirst.filter(isMinimal)];
+    set.every(({ weight }) => totalWeight(set) - weight < weightToFree);
+  return [...minimalReleaseSets(otherHolders, weightToFree, budget), ...setsWithFirst.filter(isMinimal)];
 }
 
 /**
@@ -116,43 +117,51 @@ export interface SearchItem {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** @param lingerMs how long a call may leave data on the server after it ended. */
-export function listItems(lock: LockHistory, model: LockModel, lingerMs: number): SearchItem[] {
+export function listSearchItems(lock: LockHistory, model: LockModel, lingerMs: number): SearchItem[] {
   const { history } = lock;
-  const waiting = waitingTimes(lock, lingerMs);
+  const waitIntervals = findWaitIntervals(lock, lingerMs);
   const items: SearchItem[] = [];
-  const add = (item: Omit<SearchItem, "id">) => items.push({ id: items.length, ...item });
+  const addItem = (item: Omit<SearchItem, "id">) => items.push({ id: items.length, ...item });
 
   for (const record of lock.asked) {
     const { trustedPeriod, granted, conversions, ended, released, waits, invoked } = record;
     const call = invoked.index;
     const weight = findWeight(model, record);
-    const ghost = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
+    const ghostItem = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
     if (granted && trustedPeriod) {
       // Model each conversion as a ghost, because its client can't tell when the converted lease is released.
       for (const conversion of conversions) {
         const { index } = conversion.asked;
-        add({ ...ghost, weight: findWeight(model, conversion), call: index, free: index });
+        addItem({ ...ghostItem, weight: findWeight(model, conversion), call: index, free: index });
       }
-      const to = Math.min(trustedPeriod.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(lock, record));
+      const trustedUntil = Math.min(
+        trustedPeriod.to,
+        conversions[0]?.asked.at ?? NEVER,
+        exclusionExemptFrom(lock, record),
+      );
       const gone = released?.outcome === "released" ? released.index : NEVER;
-      const free = Math.min(positionBefore(history.events, to), gone);
+      const free = Math.min(positionBefore(history.events, trustedUntil), gone);
       // If there was never a time when the holder could rely on the lease, we know nothing about the lease.
-      add(to <= trustedPeriod.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
-    } else if (ended?.type !== "failed") add(ghost);
+      addItem(
+        trustedUntil <= trustedPeriod.from
+          ? ghostItem
+          : { ...ghostItem, kind: "lease", due: granted.index, free, gone },
+      );
+    } else if (ended?.type !== "failed") addItem(ghostItem);
     // Ignore a rejected call for multiple locks, because we can't tell which lock caused the rejection.
     else if (!waits && record.names.length === 1) {
       // The rejection is already explained if another client may have been waiting, or if the server may have lost
       // data. Otherwise, the search must find a conflicting holder.
-      const explained =
-        waiting.overlap(call, ended.index) ||
+      const isRejectionExplained =
+        waitIntervals.overlap(call, ended.index) ||
         history.faults.exclusion.overlap(invoked.at - lingerMs, ended.at);
-      if (!explained) add({ ...ghost, kind: "refusal", due: ended.index, free: NEVER });
+      if (!isRejectionExplained) addItem({ ...ghostItem, kind: "refusal", due: ended.index, free: NEVER });
     }
   }
   return items;
 }
 
-function waitingTimes({ history, asked }: LockHistory, lingerMs: number): Intervals {
+function findWaitIntervals({ history, asked }: LockHistory, lingerMs: number): Intervals {
   const waiters = asked.filter(({ waits }) => waits);
   return new Intervals(
     waiters.map(({ invoked, granted, ended }) => ({
@@ -163,8 +172,8 @@ function waitingTimes({ history, asked }: LockHistory, lingerMs: number): Interv
 }
 
 /** The position before all events at that time. */
-function positionBefore(events: readonly HistoryEvent[], at: number): number {
-  return countWhile(events.length, (i) => (events[i] as HistoryEvent).at < at) - 0.5;
+function positionBefore(events: readonly HistoryEvent[], timestamp: number): number {
+  return countWhile(events.length, (i) => (events[i] as HistoryEvent).at < timestamp) - 0.5;
 }
 
 /** A lock's expected behavior. Its holders' total weight never exceeds the capacity. */

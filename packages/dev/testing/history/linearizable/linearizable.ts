@@ -1,8 +1,8 @@
 import { DEFAULT_TOLERANCE_MS, formatName, formatOps, formatTime } from "../check.ts";
 import type { HistoryEvent, Operation } from "../events.ts";
 import { type History, readHistory } from "../history.ts";
-import { Budget } from "./budget.ts";
-import { findCapacity, type LockModel, listItems } from "./configuration.ts";
+import { StepBudget } from "./budget.ts";
+import { findCapacity, type LockModel, listSearchItems } from "./configuration.ts";
 import { type SearchFailure, search } from "./search.ts";
 
 /** Options for {@link linearizable}. */
@@ -48,13 +48,13 @@ export function linearizable(
   { maxSteps = 1_000_000, lingerMs = Number.POSITIVE_INFINITY }: LinearizableOptions = {},
 ): Linearizability {
   const history = readHistory(events, DEFAULT_TOLERANCE_MS);
-  const budget = new Budget(maxSteps);
-  let undecided = false;
+  const budget = new StepBudget(maxSteps);
+  let hasUndecidedLock = false;
   let firstFailure: { name: string; stuck: SearchFailure } | undefined;
   for (const lock of history.names.values()) {
-    const items = listItems(lock, model, lingerMs);
+    const items = listSearchItems(lock, model, lingerMs);
     const result = search(items, { capacity: findCapacity(model, lock.asked), budget });
-    if (result === "undecided") undecided = true;
+    if (result === "undecided") hasUndecidedLock = true;
     else if (result !== "linearizable" && (!firstFailure || result.item.due < firstFailure.stuck.item.due))
       firstFailure = { name: lock.name, stuck: result };
   }
@@ -65,19 +65,19 @@ export function linearizable(
       steps,
       ...describeFailure(history, firstFailure.name, firstFailure.stuck),
     };
-  return { verdict: undecided ? "undecided" : "linearizable", steps };
+  return { verdict: hasUndecidedLock ? "undecided" : "linearizable", steps };
 }
 
 function describeFailure(history: History, name: string, { item, blockers }: SearchFailure) {
   const { record, kind } = item;
   const at = history.events[item.due]?.at ?? history.lastAt;
-  const others = blockers.map(({ record: { op } }) => op);
+  const blockingOps = blockers.map(({ record: { op } }) => op);
   const periodText = `at any moment from ${formatTime(record.invoked.at)} until ${formatTime(at)}`;
   const opLabel = formatOps(history, [record.op]);
   const text =
     kind === "refusal"
       ? `${opLabel} was denied ${formatName(name)}, though it was available ${periodText} and no client was waiting`
       : `${opLabel} cannot have been granted ${formatName(name)} ${periodText}` +
-        (others.length > 0 ? `: ${formatOps(history, others)} held it` : "");
-  return { name, at, ops: [record.op, ...others], text };
+        (blockingOps.length > 0 ? `: ${formatOps(history, blockingOps)} held it` : "");
+  return { name, at, ops: [record.op, ...blockingOps], text };
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
-import { Budget } from "./budget.ts";
+import { StepBudget } from "./budget.ts";
 import type { SearchItem } from "./configuration.ts";
 import { search } from "./search.ts";
 
@@ -28,7 +28,7 @@ function items(most: number, weights: number): fc.Arbitrary<SearchItem[]> {
 }
 
 const verdictOf = (some: readonly SearchItem[], capacity: number) => {
-  const found = search(some, { capacity, budget: new Budget(1_000_000) });
+  const found = search(some, { capacity, budget: new StepBudget(1_000_000) });
   return typeof found === "string" ? found : "not linearizable";
 };
 
@@ -57,7 +57,7 @@ describe("a failed linearizability search", () => {
   it("points to the end of the shortest history prefix that isn't linearizable", () => {
     fc.assert(
       fc.property(items(6, 2), (some) => {
-        const found = search(some, { capacity: 2, budget: new Budget(1_000_000) });
+        const found = search(some, { capacity: 2, budget: new StepBudget(1_000_000) });
         fc.pre(typeof found !== "string");
         if (typeof found === "string") return;
         const upTo = (place: number) =>

@@ -2,9 +2,9 @@ import {
   afterAcquiring,
   afterCall,
   afterRelease,
-  type Configuration,
-  EMPTY_CONFIGURATION,
-  encodeKey,
+  type CandidateState,
+  encodeStateKey,
+  INITIAL_STATE,
   type SearchItem,
   type SearchLimits,
 } from "./configuration.ts";
@@ -13,7 +13,7 @@ import {
  * A position in the history at which an item may start to take effect (`call`), must have taken effect (`due`), or must
  * have been released (`gone`).
  */
-interface Step {
+interface SearchStep {
   readonly place: number;
   readonly what: "call" | "due" | "gone";
   readonly item: SearchItem;
@@ -39,35 +39,35 @@ export interface SearchFailure {
  */
 export function search(items: readonly SearchItem[], limits: SearchLimits): SearchResult {
   const steps = listSteps(items);
-  const seen = new Set<string>();
-  const stack = [{ next: 0, configuration: EMPTY_CONFIGURATION }];
-  let furthest = { next: -1, configuration: EMPTY_CONFIGURATION };
-  let branched = false;
+  const visitedKeys = new Set<string>();
+  const stack = [{ next: 0, candidateState: INITIAL_STATE }];
+  let furthestFrame = { next: -1, candidateState: INITIAL_STATE };
+  let hasBranched = false;
 
-  for (let top = stack.pop(); top; top = stack.pop()) {
-    const { next, configuration } = top;
+  for (let frame = stack.pop(); frame; frame = stack.pop()) {
+    const { next, candidateState } = frame;
     const step = steps[next];
     if (!step) return "linearizable";
     if (!limits.budget.spend()) return "undecided";
-    if (next > furthest.next) furthest = top;
-    const successors = applyStep(configuration, step, limits);
-    branched ||= successors.length > 1;
+    if (next > furthestFrame.next) furthestFrame = frame;
+    const successors = applyStep(candidateState, step, limits);
+    hasBranched ||= successors.length > 1;
     for (const successor of successors.reverse()) {
-      if (branched) {
-        const key = `${next} ${encodeKey(successor)}`;
-        if (seen.has(key)) continue;
-        seen.add(key);
+      if (hasBranched) {
+        const key = `${next} ${encodeStateKey(successor)}`;
+        if (visitedKeys.has(key)) continue;
+        visitedKeys.add(key);
       }
-      stack.push({ next: next + 1, configuration: successor });
+      stack.push({ next: next + 1, candidateState: successor });
     }
   }
   if (!limits.budget.spend()) return "undecided";
-  const { item, place } = steps[furthest.next] as Step;
-  return { item, blockers: furthest.configuration.held.filter(({ free }) => free > place) };
+  const { item, place } = steps[furthestFrame.next] as SearchStep;
+  return { item, blockers: furthestFrame.candidateState.held.filter(({ free }) => free > place) };
 }
 
-function listSteps(items: readonly SearchItem[]): Step[] {
-  const steps: Step[] = [];
+function listSteps(items: readonly SearchItem[]): SearchStep[] {
+  const steps: SearchStep[] = [];
   for (const item of items) {
     steps.push({ place: item.call, what: "call", item });
     if (Number.isFinite(item.due)) steps.push({ place: item.due, what: "due", item });
@@ -77,13 +77,15 @@ function listSteps(items: readonly SearchItem[]): Step[] {
 }
 
 function applyStep(
-  before: Configuration,
-  { place, what, item }: Step,
+  state: CandidateState,
+  { place, what, item }: SearchStep,
   limits: SearchLimits,
-): Configuration[] {
-  if (what === "call") return [afterCall(before, item, limits.capacity)];
-  const candidates = before.unexplained.length > 0 ? explainRejections(before, limits, place) : [before];
-  if (item.kind === "refusal") return candidates.filter(({ unexplained }) => !unexplained.includes(item));
+): CandidateState[] {
+  if (what === "call") return [afterCall(state, item, limits.capacity)];
+  const candidates =
+    state.unexplainedRejections.length > 0 ? explainRejections(state, limits, place) : [state];
+  if (item.kind === "refusal")
+    return candidates.filter(({ unexplainedRejections }) => !unexplainedRejections.includes(item));
   return candidates.flatMap((candidate) => {
     const isHolder = candidate.held.includes(item);
     if (what === "gone") return isHolder ? [afterRelease(candidate, item)] : [candidate];
@@ -92,24 +94,29 @@ function applyStep(
 }
 
 /**
- * Tries to explain rejections by letting open items acquire the lock early. Returns `start`, plus each resulting
+ * Tries to explain rejections by letting open items acquire the lock early. Returns `startState`, plus each resulting
  * configuration that has fewer unexplained rejections. Call this before processing a release or the end of a rejected
  * call.
  */
-function explainRejections(start: Configuration, limits: SearchLimits, position: number): Configuration[] {
-  const results = [start];
-  const seen = new Set([encodeKey(start)]);
-  const toVisit = [start];
-  for (let before = toVisit.pop(); before; before = toVisit.pop()) {
-    if (before.unexplained.length === 0) continue;
-    for (const item of before.open)
-      for (const after of afterAcquiring(before, item, limits, position)) {
-        const key = encodeKey(after);
-        if (seen.has(key) || !limits.budget.spend()) continue;
-        seen.add(key);
-        toVisit.push(after);
-        if (after.unexplained.length < start.unexplained.length) results.push(after);
+function explainRejections(
+  startState: CandidateState,
+  limits: SearchLimits,
+  position: number,
+): CandidateState[] {
+  const resultStates = [startState];
+  const visitedKeys = new Set([encodeStateKey(startState)]);
+  const statesToVisit = [startState];
+  for (let state = statesToVisit.pop(); state; state = statesToVisit.pop()) {
+    if (state.unexplainedRejections.length === 0) continue;
+    for (const item of state.open)
+      for (const nextState of afterAcquiring(state, item, limits, position)) {
+        const key = encodeStateKey(nextState);
+        if (visitedKeys.has(key) || !limits.budget.spend()) continue;
+        visitedKeys.add(key);
+        statesToVisit.push(nextState);
+        if (nextState.unexplainedRejections.length < startState.unexplainedRejections.length)
+          resultStates.push(nextState);
       }
   }
-  return results;
+  return resultStates;
 }

@@ -17,7 +17,7 @@ type EventOfType<Type> = HistoryEvent & { readonly type: Type };
 
 /** Operation "a1" belongs to client "a". */
 export const eventsFor = (op: Operation) => {
-  const event =
+  const eventBuilder =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
       type: Type,
       buildFields: (...values: Values) => Omit<EventOfType<Type>, "type" | "at" | "op">,
@@ -25,29 +25,29 @@ export const eventsFor = (op: Operation) => {
     (at: number, ...values: Values) =>
       ({ type, at, op, ...buildFields(...values) }) as EventOfType<Type>;
   return {
-    invokes: event("invoked", (overrides: Partial<Invoked> = {}) => ({
+    invokes: eventBuilder("invoked", (overrides: Partial<Invoked> = {}) => ({
       client: op.charAt(0),
       names: ["x"],
       capacity: 1,
       weight: 1,
       ...overrides,
     })),
-    queued: event("queued", () => ({})),
-    granted: event("granted", (until: number, ...fences: number[]) => ({ until, fences })),
-    failed: event("failed", () => ({})),
-    unknown: event("unknown", () => ({})),
-    extending: event("extending", (ttlMs: number) => ({ ttlMs })),
-    extended: event("extended", (until: number) => ({ until })),
-    converting: event("converting", (weight: number) => ({ weight })),
-    converted: event("converted", (...fences: number[]) => ({ fences })),
-    refused: event("refused", () => ({})),
-    observed: event("observed", (until: number, weight: number = 1) => ({ until, weight })),
-    handed: event("handed", (to: string) => ({ to })),
-    lost: event("lost", () => ({})),
-    releasing: event("releasing", () => ({})),
-    released: event("released", (outcome: Released["outcome"] = "released") => ({ outcome })),
-    withdrawn: event("withdrawn", () => ({ name: "x" })),
-    writes: event("effect", (fence: number | undefined, accepted: boolean = true) => ({
+    queued: eventBuilder("queued", () => ({})),
+    granted: eventBuilder("granted", (until: number, ...fences: number[]) => ({ until, fences })),
+    failed: eventBuilder("failed", () => ({})),
+    unknown: eventBuilder("unknown", () => ({})),
+    extending: eventBuilder("extending", (ttlMs: number) => ({ ttlMs })),
+    extended: eventBuilder("extended", (until: number) => ({ until })),
+    converting: eventBuilder("converting", (weight: number) => ({ weight })),
+    converted: eventBuilder("converted", (...fences: number[]) => ({ fences })),
+    refused: eventBuilder("refused", () => ({})),
+    observed: eventBuilder("observed", (until: number, weight: number = 1) => ({ until, weight })),
+    handed: eventBuilder("handed", (to: string) => ({ to })),
+    lost: eventBuilder("lost", () => ({})),
+    releasing: eventBuilder("releasing", () => ({})),
+    released: eventBuilder("released", (outcome: Released["outcome"] = "released") => ({ outcome })),
+    withdrawn: eventBuilder("withdrawn", () => ({ name: "x" })),
+    writes: eventBuilder("effect", (fence: number | undefined, accepted: boolean = true) => ({
       name: "x",
       accepted,
       ...(fence !== undefined && { fence }),
@@ -84,8 +84,8 @@ export const fault = (at: number, breaks: Fault["breaks"], overrides: Partial<Fa
   breaks,
   ...overrides,
 });
-export const quiet = (at: number): HistoryEvent => ({ type: "quiet", at });
-export const end = (at: number, keys = 0): End => ({ type: "end", at, keys });
+export const quietEvent = (at: number): HistoryEvent => ({ type: "quiet", at });
+export const endEvent = (at: number, keys = 0): End => ({ type: "end", at, keys });
 
 export function findViolations(
   check: string,

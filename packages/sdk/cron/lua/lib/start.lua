@@ -20,13 +20,13 @@ local SCHEDULED_JOB_TTL_MS = 34560000000
 local RUNS_PER_TRIM = 15
 
 -- Schedulers start a run at most an hour early.
-local MAX_EARLY_MS = 3600000
+local MAX_EARLY_START_MS = 3600000
 
--- Returns the scheduled time to store on the job, capped at MAX_EARLY_MS from now, or nil if the occurrence
+-- Returns the scheduled time to store on the job, capped at MAX_EARLY_START_MS from now, or nil if the occurrence
 -- is an ID. Stored times only increase, so without the cap, a machine whose date is in the future would hide
 -- every missed run until that date.
 local function credible_time(args)
-  return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
+  return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_START_MS)
 end
 
 local function task_ttl_ms(args)

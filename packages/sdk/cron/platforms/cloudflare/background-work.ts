@@ -13,21 +13,21 @@ export async function runAndAwaitBackgroundWork<Context extends CloudflareContex
   ctx: Context,
   handler: (ctx: Context) => unknown,
 ): Promise<unknown> {
-  const pending: Promise<unknown>[] = [];
+  const pendingPromises: Promise<unknown>[] = [];
   const errors: unknown[] = [];
-  let hasEnded = false;
+  let hasRunEnded = false;
   const captureError = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
   const trackedCtx = replaceWaitUntil(ctx, (work) => {
-    if (hasEnded) return ctx.waitUntil(work);
+    if (hasRunEnded) return ctx.waitUntil(work);
     // Give Cloudflare a promise that never rejects. Otherwise, Cloudflare would report the trigger as failed, even
     // though another attempt may succeed.
-    const settled = captureError(work);
-    pending.push(settled);
-    ctx.waitUntil(settled);
+    const settledPromise = captureError(work);
+    pendingPromises.push(settledPromise);
+    ctx.waitUntil(settledPromise);
   });
   const result = await captureError((async () => handler(trackedCtx))());
-  while (pending.length > 0) await Promise.all(pending.splice(0));
-  hasEnded = true;
+  while (pendingPromises.length > 0) await Promise.all(pendingPromises.splice(0));
+  hasRunEnded = true;
   if (errors.length > 0) throw errors[0];
   return result;
 }

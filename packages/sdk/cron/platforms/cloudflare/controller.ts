@@ -12,7 +12,10 @@ export interface Controller extends CloudflareTrigger {
  *
  * @throws HoldfastError `invalid-argument` if the scheduled time or the context is missing.
  */
-export function checkArguments(trigger: CloudflareTrigger | undefined, ctx: object | undefined): void {
+export function checkScheduledArguments(
+  trigger: CloudflareTrigger | undefined,
+  ctx: object | undefined,
+): void {
   if (trigger?.scheduledTime === undefined || !ctx)
     throw invalid(
       "the cloudflareCron handler needs the arguments that Cloudflare passes: ({ cron, scheduledTime }, env, ctx). " +

@@ -1,15 +1,15 @@
 import { invalid } from "../../../core/errors.ts";
 import type { Store } from "../../../core/store/store.ts";
 import { parseSchedule } from "../../schedule/schedule.ts";
-import { warmUpSchedules } from "../../schedule/warm-up.ts";
-import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
+import { warmUpScheduleParser } from "../../schedule/warm-up.ts";
+import { type CronHandlerOptions, createInvocationHandler, type ScheduledRun } from "../handler.ts";
 import { requireDone } from "../responses.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
-import { asController, type Controller, checkArguments } from "./controller.ts";
+import { asController, type Controller, checkScheduledArguments } from "./controller.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease-limits.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
 
-const CLOUDFLARE = {
+const CLOUDFLARE_PLATFORM = {
   maker: "cloudflareCron",
   limitMs: TRIGGER_LIMIT_MS,
   run: { lockAtMostForMs: TRIGGER_LIMIT_MS, dialect: "cloudflare" },
@@ -108,32 +108,32 @@ export function cloudflareCron<
   options?: Options<Env, Context>,
 ): ScheduledHandler<Env, Context>;
 export function cloudflareCron(
-  jobOrJobs: string | Jobs,
+  jobOrJobs: string | JobsByName,
   fnOrOptions?: AnyJobFunction | AnyOptions,
   jobOptions?: AnyOptions,
 ): AnyScheduledHandler {
   if (typeof jobOrJobs === "object" && jobOrJobs !== null)
-    return handleJobs(jobOrJobs, fnOrOptions as AnyOptions);
-  return handleJob(jobOrJobs, fnOrOptions as AnyJobFunction, jobOptions);
+    return createMultiJobHandler(jobOrJobs, fnOrOptions as AnyOptions);
+  return createJobHandler(jobOrJobs, fnOrOptions as AnyJobFunction, jobOptions);
 }
 
-type Jobs = Readonly<Record<string, CloudflareJob>>;
+type JobsByName = Readonly<Record<string, CloudflareJob>>;
 type AnyJobFunction = CloudflareJob["run"];
 type AnyOptions = Options<unknown, CloudflareContext>;
 type AnyScheduledHandler = ScheduledHandler<unknown, CloudflareContext>;
 
-function handleJob(job: string, fn: AnyJobFunction, options: AnyOptions = {}): AnyScheduledHandler {
-  const { store, ...others } = { ...options };
+function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions = {}): AnyScheduledHandler {
+  const { store, ...optionsWithoutStore } = { ...options };
   const isStoreFactory = typeof store === "function";
-  const handle = createHandler(
-    CLOUDFLARE,
+  const handleInvocation = createInvocationHandler(
+    CLOUDFLARE_PLATFORM,
     job,
     fn,
-    isStoreFactory ? others : (options as CronHandlerOptions),
+    isStoreFactory ? optionsWithoutStore : (options as CronHandlerOptions),
   );
-  warmUpSchedules();
+  warmUpScheduleParser();
   return async function (this: unknown, trigger, env, ctx) {
-    checkArguments(trigger, ctx);
+    checkScheduledArguments(trigger, ctx);
     const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
     const run = {
       ...fromCloudflare(trigger),
@@ -141,24 +141,26 @@ function handleJob(job: string, fn: AnyJobFunction, options: AnyOptions = {}): A
       // With `maxRequests`, leave `ttlMs` unset so that the default TTL can grow until its renewals fit that limit.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
-    const database = isStoreFactory ? { store: store(trigger, env, ctx) } : { env: env as object };
-    const client = { ...database, host: "cloudflare", waitUntil };
-    const outcome = await handle({ client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } }, (attempt) =>
-      runAndAwaitBackgroundWork(ctx, (trackedCtx) =>
-        fn.call(this, asController(attempt, trigger), env, trackedCtx),
-      ),
+    const storeOptions = isStoreFactory ? { store: store(trigger, env, ctx) } : { env: env as object };
+    const client = { ...storeOptions, host: "cloudflare", waitUntil };
+    const outcome = await handleInvocation(
+      { client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } },
+      (attempt) =>
+        runAndAwaitBackgroundWork(ctx, (trackedCtx) =>
+          fn.call(this, asController(attempt, trigger), env, trackedCtx),
+        ),
     );
     requireDone(outcome);
   };
 }
 
-function handleJobs(jobs: Jobs, sharedOptions: AnyOptions = {}): AnyScheduledHandler {
+function createMultiJobHandler(jobs: JobsByName, sharedOptions: AnyOptions = {}): AnyScheduledHandler {
   const entries = Array.isArray(jobs) ? [] : Object.entries(jobs);
-  const isComplete = (job: CloudflareJob) =>
+  const hasScheduleAndRun = (job: CloudflareJob) =>
     typeof job?.schedule === "string" && typeof job.run === "function";
   if (
     entries.length === 0 ||
-    !entries.every(([, job]) => isComplete(job)) ||
+    !entries.every(([, job]) => hasScheduleAndRun(job)) ||
     typeof sharedOptions !== "object"
   )
     throw invalid(
@@ -166,29 +168,29 @@ function handleJobs(jobs: Jobs, sharedOptions: AnyOptions = {}): AnyScheduledHan
         'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
     );
   const handlers = entries.map(([name, { run, ...jobOptions }]) => ({
-    schedule: normalize(jobOptions.schedule),
-    scheduled: handleJob(name, run, { ...sharedOptions, ...jobOptions }),
+    schedule: normalizeSchedule(jobOptions.schedule),
+    scheduled: createJobHandler(name, run, { ...sharedOptions, ...jobOptions }),
   }));
   return async function (this: unknown, trigger, env, ctx) {
-    checkArguments(trigger, ctx);
-    const firedSchedule = trigger.cron && normalize(trigger.cron);
+    checkScheduledArguments(trigger, ctx);
+    const firedSchedule = trigger.cron && normalizeSchedule(trigger.cron);
     const matchingHandlers = handlers.filter(({ schedule }) => schedule === firedSchedule);
-    if (matchingHandlers.length === 0) throw noJobError(trigger, jobs);
-    const settled = await Promise.allSettled(
+    if (matchingHandlers.length === 0) throw noMatchingJobError(trigger, jobs);
+    const jobResults = await Promise.allSettled(
       matchingHandlers.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),
     );
-    const errors = settled.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
+    const errors = jobResults.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
     if (errors.length > 1)
       throw new AggregateError(errors, `${errors.length} jobs failed: ${errors.join("; ")}`);
     if (errors.length === 1) throw errors[0];
   };
 }
 
-function normalize(expression: string): string {
+function normalizeSchedule(expression: string): string {
   return parseSchedule(expression, { dialect: "cloudflare" }).text;
 }
 
-function noJobError({ cron }: CloudflareTrigger, jobs: Jobs): Error {
+function noMatchingJobError({ cron }: CloudflareTrigger, jobs: JobsByName): Error {
   const jobDescriptions = Object.entries(jobs).map(([name, { schedule }]) => `${name} uses "${schedule}"`);
   const cause = cron
     ? `no cloudflareCron job matches the trigger "${cron}". Add a job, or remove the trigger from the Worker's config. Jobs`

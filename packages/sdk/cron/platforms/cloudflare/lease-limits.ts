@@ -20,13 +20,15 @@ const MIN_TTL_MS = 30_000;
 const INTERVALS_PER_TTL = 1.5;
 
 export function chooseTtlMs(trigger: CloudflareTrigger, lockAtMostForMs = TRIGGER_LIMIT_MS): number {
-  const targetMs = Math.min(INTERVALS_PER_TTL * nextIntervalMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
-  return Math.min(Math.max(Math.ceil(targetMs), MIN_TTL_MS), lockAtMostForMs);
+  const targetTtlMs = Math.min(INTERVALS_PER_TTL * nextIntervalMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
+  return Math.min(Math.max(Math.ceil(targetTtlMs), MIN_TTL_MS), lockAtMostForMs);
 }
 
 function nextIntervalMs({ cron, scheduledTime }: CloudflareTrigger): number {
-  const next = cron ? parseSchedule(cron, { dialect: "cloudflare" }).after(scheduledTime) : undefined;
-  return next === undefined
+  const nextScheduledAt = cron
+    ? parseSchedule(cron, { dialect: "cloudflare" }).after(scheduledTime)
+    : undefined;
+  return nextScheduledAt === undefined
     ? Number.POSITIVE_INFINITY
-    : Math.ceil((next - scheduledTime) / MINUTE_MS) * MINUTE_MS;
+    : Math.ceil((nextScheduledAt - scheduledTime) / MINUTE_MS) * MINUTE_MS;
 }

@@ -23,9 +23,9 @@ export async function callHandler<Event, Context, Result>(
   context: WithRun<Context>,
 ): Promise<Result | undefined> {
   const result = await new Promise<Result | undefined>((resolve, reject) => {
-    const returned = handler(event, context, (error, value) => (error ? reject(error) : resolve(value)));
-    if (typeof returned?.then === "function") returned.then(resolve, reject);
-    else onAbort(context.run.signal, () => reject(unfinishedError()));
+    const returnValue = handler(event, context, (error, value) => (error ? reject(error) : resolve(value)));
+    if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
+    else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
   if (typeof status === "number" && classifyResponse({ status }) !== "done")
@@ -33,7 +33,7 @@ export async function callHandler<Event, Context, Result>(
   return result;
 }
 
-function unfinishedError(): Error {
+function handlerUnfinishedError(): Error {
   return invalid(
     "the withEventBridge handler didn't return a promise, and didn't call its callback before the run was aborted. " +
       "Make it an async function that awaits its work.",

@@ -3,14 +3,14 @@ import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { checkObject } from "../../../core/validate.ts";
 import { isUnsuccessfulResponse } from "../../../runs/results/response-rule.ts";
 import type { Outcome } from "../../job/outcome.ts";
-import { type CronHandlerOptions, createHandler } from "../handler.ts";
+import { type CronHandlerOptions, createInvocationHandler } from "../handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone } from "../responses.ts";
 import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
 import { describeInvocation } from "./invocation.ts";
 import type { ScheduledEvent } from "./occurrence.ts";
-import { untilNextRateMs } from "./rate.ts";
+import { msUntilNextRateRun } from "./rate.ts";
 
 /** The default `lockAtMostForMs`, unless the invocation has more time left. */
 const DEFAULT_TIME_LIMIT_MS = 900_000;
@@ -66,10 +66,10 @@ export function withEventBridge<
   const platform = {
     maker: "withEventBridge",
     limitMs: DEFAULT_TIME_LIMIT_MS,
-    enforcesLimit: true,
+    enforcesTimeLimit: true,
     run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
-  const handle = createHandler(
+  const handleInvocation = createInvocationHandler(
     platform,
     typeof job === "function" ? "any" : job,
     handler,
@@ -82,27 +82,36 @@ export function withEventBridge<
         "withEventBridge needs Lambda's (event, context). In a test, pass a context with getRemainingTimeInMillis, " +
           "or call the unwrapped handler.",
       );
-    const name = await findJobName(job, [event, context]);
-    if (name === undefined)
+    const jobName = await findJobName(job, [event, context]);
+    if (jobName === undefined)
       throw invalid(
         'withEventBridge\'s job name function returned no name, or one containing "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
-    const { occurrence, origin, scheduledAt } = await describeInvocation(name, event, context.awsRequestId);
-    const knownLimit = { ms: context.getRemainingTimeInMillis(), settingName: "the function's timeout" };
-    // With the default `waitMs` from `createHandler`, the call would wait for nearly all of a short timeout, then start
+    const { occurrence, origin, scheduledAt } = await describeInvocation(
+      jobName,
+      event,
+      context.awsRequestId,
+    );
+    const reportedTimeLimit = {
+      ms: context.getRemainingTimeInMillis(),
+      settingName: "the function's timeout",
+    };
+    // With the default `waitMs` from `createInvocationHandler`, the call would wait for nearly all of a short timeout, then start
     // work that can't finish. Waiting past the next run would let a slow job build a backlog.
-    const waitMs = Math.floor(Math.min(knownLimit.ms / 2, untilNextRateMs(options.schedule, scheduledAt)));
+    const waitMs = Math.floor(
+      Math.min(reportedTimeLimit.ms / 2, msUntilNextRateRun(options.schedule, scheduledAt)),
+    );
     const backgroundWork: Promise<unknown>[] = [];
     const invocation = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void backgroundWork.push(work) },
-      run: { ...platform.run, job: name, occurrence, waitMs },
+      run: { ...platform.run, job: jobName, occurrence, waitMs },
       origin,
-      knownLimit,
+      reportedTimeLimit,
     };
     try {
       return (await new Promise<unknown>((resolve, reject) => {
-        const outcomePromise = handle(invocation, async (run) => {
+        const outcomePromise = handleInvocation(invocation, async (run) => {
           const result = await callHandler(handler, event, withRun(context, run));
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
@@ -115,11 +124,11 @@ export function withEventBridge<
       })) as Result;
     } finally {
       // Wait for background work here, because Lambda freezes the process as soon as the handler returns.
-      const leftMs = context.getRemainingTimeInMillis();
+      const remainingMs = context.getRemainingTimeInMillis();
       await raceTimeout(
         systemClock,
-        Math.max(leftMs - RETURN_MARGIN_MS, leftMs / 2),
-        drain(backgroundWork),
+        Math.max(remainingMs - RETURN_MARGIN_MS, remainingMs / 2),
+        drainBackgroundWork(backgroundWork),
         undefined,
       );
     }
@@ -161,6 +170,6 @@ function checkOutcome(
 }
 
 /** Background work can add more background work. */
-async function drain(backgroundWork: Promise<unknown>[]): Promise<void> {
+async function drainBackgroundWork(backgroundWork: Promise<unknown>[]): Promise<void> {
   while (backgroundWork.length > 0) await Promise.all(backgroundWork.splice(0));
 }

@@ -22,23 +22,23 @@ export async function describeInvocation(
   const parsedEvent = readEvent(event);
   // Treat an event dated 1970 as a manual run. That's the date of the sample event in the Lambda console and the SAM
   // CLI.
-  const identity =
+  const identityOrProblem =
     "occurrence" in parsedEvent && Date.parse(parsedEvent.occurrence) === 0 ? NO_TIME_PROBLEM : parsedEvent;
-  if ("cause" in identity) {
+  if ("cause" in identityOrProblem) {
     // Warn, because this may be a scheduled run: a target with a constant input looks exactly like a console test.
     console.warn(
-      `holdfast: treating this invocation of ${job} as a manual run, because ${identity.cause}. ` +
-        `A duplicate trigger would rerun the job. ${identity.fix}`,
+      `holdfast: treating this invocation of ${job} as a manual run, because ${identityOrProblem.cause}. ` +
+        `A duplicate trigger would rerun the job. ${identityOrProblem.fix}`,
     );
     // Lambda keeps the request ID when it retries, so its retries are the same occurrence.
     return { occurrence: `by hand ${requestId || crypto.randomUUID()}`, origin: {} };
   }
-  const { occurrence } = identity;
+  const { occurrence } = identityOrProblem;
   const scheduledAt = parseTime(occurrence);
   if (scheduledAt === undefined)
     console.warn(
       `holdfast: identifying this invocation of ${job} by an ID, because ${describeInvalidTime(occurrence)}. ` +
         `Later events with the same value are skipped as duplicates. ${SET_INPUT_ADVICE}`,
     );
-  return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(identity.job) } };
+  return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(identityOrProblem.job) } };
 }

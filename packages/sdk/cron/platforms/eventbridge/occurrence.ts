@@ -82,12 +82,12 @@ export function readEvent(event: unknown): RunIdentity | EventProblem {
   const { time, resources } = Object(event) as { readonly time?: unknown; readonly resources?: unknown };
   const arn = Array.isArray(resources) ? String(resources[0]) : "";
   const job = (RULE_ARN_PATTERN.exec(arn) ?? SCHEDULE_ARN_PATTERN.exec(arn))?.[1];
-  const text = typeof time === "string" ? time : "";
-  const identifiesRun = RUN_ID_PATTERNS.some((pattern) => pattern.test(text));
-  if (job !== undefined && identifiesRun) return { job, occurrence: text };
-  if (`${text} ${job ?? arn}`.includes("aws.scheduler.")) return PLACEHOLDER_PROBLEM;
-  return text && !identifiesRun
-    ? { cause: describeInvalidTime(text), fix: SET_INPUT_ADVICE }
+  const timeText = typeof time === "string" ? time : "";
+  const identifiesRun = RUN_ID_PATTERNS.some((pattern) => pattern.test(timeText));
+  if (job !== undefined && identifiesRun) return { job, occurrence: timeText };
+  if (`${timeText} ${job ?? arn}`.includes("aws.scheduler.")) return PLACEHOLDER_PROBLEM;
+  return timeText && !identifiesRun
+    ? { cause: describeInvalidTime(timeText), fix: SET_INPUT_ADVICE }
     : NO_TIME_PROBLEM;
 }
 

@@ -23,7 +23,7 @@ export interface IncomingRequest {
 /** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
 export function readIncomingRequest([input, env, ctx]: readonly unknown[]): IncomingRequest {
   if (isRequest(input))
-    return { request: input, worker: findWorker(env, ctx), readBody: () => copyBody(input) };
+    return { request: input, worker: findWorkerContext(env, ctx), readBody: () => copyBody(input) };
   const { req } = Object(input) as Partial<HonoContext>;
   if (!isRequest(req?.raw))
     throw invalid(
@@ -34,7 +34,7 @@ export function readIncomingRequest([input, env, ctx]: readonly unknown[]): Inco
   const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
   const c = input as { readonly finalized?: boolean; readonly res?: unknown };
   const readResponse = () => (c.finalized ? c.res : undefined);
-  return { request: req.raw, worker: findHonoWorker(input as object), readBody, readResponse };
+  return { request: req.raw, worker: findHonoWorkerContext(input as object), readBody, readResponse };
 }
 
 function isRequest(value: unknown): value is Request {
@@ -50,17 +50,17 @@ function copyBody(request: Request): Promise<ArrayBuffer> {
   return request.clone().arrayBuffer();
 }
 
-function findWorker(env: unknown, ctx: unknown): WorkerContext | undefined {
+function findWorkerContext(env: unknown, ctx: unknown): WorkerContext | undefined {
   if (typeof Object(ctx).waitUntil !== "function") return undefined;
   return { env: env as object, waitUntil: (promise) => (ctx as WorkerContext).waitUntil(promise) };
 }
 
-function findHonoWorker(c: {
+function findHonoWorkerContext(c: {
   readonly env?: unknown;
   readonly executionCtx?: unknown;
 }): WorkerContext | undefined {
   try {
-    return findWorker(c.env, c.executionCtx);
+    return findWorkerContext(c.env, c.executionCtx);
   } catch {
     // Hono's `executionCtx` getter throws outside a Worker.
     return undefined;

@@ -15,10 +15,10 @@ export function fromQStash(
   job?: string,
 ): { readonly job: string; readonly occurrence: string } {
   const occurrence = headers.get("upstash-message-id");
-  const schedule = headers.get("upstash-schedule-id") ?? job;
-  if (!occurrence || !schedule)
+  const jobName = headers.get("upstash-schedule-id") ?? job;
+  if (!occurrence || !jobName)
     throw invalid(
       `fromQStash found no ${occurrence ? "upstash-schedule-id header: pass a job name" : "upstash-message-id header: is this request from QStash?"}`,
     );
-  return { job: schedule, occurrence };
+  return { job: jobName, occurrence };
 }

@@ -6,10 +6,10 @@ import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
 import { MINUTE_MS } from "../../../runs/validate.ts";
-import { type CronHandlerOptions, createHandler } from "../handler.ts";
+import { type CronHandlerOptions, createInvocationHandler } from "../handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { answerFor, holdfastErrorResponse } from "../responses.ts";
-import { hasSecret, readSecrets } from "../secret.ts";
+import { hasValidSecret, readSecrets } from "../secret.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { type WithRun, withRun } from "../with-run.ts";
 import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming.ts";
@@ -91,10 +91,10 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
   const platform = {
     maker: "withQStash",
     limitMs: DEFAULT_TIME_LIMIT_MS,
-    enforcesLimit: true,
+    enforcesTimeLimit: true,
     run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
-  const handle = createHandler(
+  const handleInvocation = createInvocationHandler(
     platform,
     typeof job === "function" ? "any" : job,
     handler,
@@ -102,43 +102,44 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
   );
 
   return async (input, ...rest) => {
-    const incoming = readIncomingRequest([input, ...rest]);
-    const rejection = await authorize(incoming, options);
+    const incomingRequest = readIncomingRequest([input, ...rest]);
+    const rejection = await authorize(incomingRequest, options);
     if (rejection) return rejection;
-    const name = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
-    if (name === undefined) return missingNameResponse(platform.maker);
+    const jobName = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
+    if (jobName === undefined) return missingNameResponse(platform.maker);
 
-    const { request, worker } = incoming;
+    const { request, worker } = incomingRequest;
     const { store } = options as Options<[Input, ...Rest]>;
     // The Worker's `env` configures the default store, so it can't be passed along with another one.
     const storeOptions = isStoreFunction(store)
       ? { store: store(input, ...rest) }
       : worker && { env: worker.env };
-    const knownLimit = findVercelTimeLimit();
+    const reportedTimeLimit = findVercelTimeLimit();
     const invocation = {
       client: { host: "qstash", ...storeOptions, ...(worker && { waitUntil: worker.waitUntil }) },
       run: {
         ...platform.run,
-        job: name,
+        job: jobName,
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
-        waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? DEFAULT_TIME_LIMIT_MS) / 2)),
+        waitMs: Math.floor(Math.min(MINUTE_MS, (reportedTimeLimit?.ms ?? DEFAULT_TIME_LIMIT_MS) / 2)),
         // Turn off retries within this delivery, because its body can only be read once. Setting `attempts` would
         // otherwise turn them on.
         backoff: undefined as never,
       },
       origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
-      knownLimit,
+      reportedTimeLimit,
     };
     let handlerCall: Promise<unknown> | undefined;
-    const pendingOutcome = handle(invocation, (run) => {
-      handlerCall = (async () => findResult(await handler(withRun(input, run), ...rest), incoming))();
+    const pendingOutcome = handleInvocation(invocation, (run) => {
+      handlerCall = (async () =>
+        pickHandlerResult(await handler(withRun(input, run), ...rest), incomingRequest))();
       return requireSuccess(handlerCall);
     });
     const response = await pendingOutcome.then(
       (outcome) =>
         answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? DEFAULT_TIME_LIMIT_MS)),
-      (error) => holdfastErrorResponse(name, error),
+      (error) => holdfastErrorResponse(jobName, error),
     );
     const result = await handlerCall;
     return isResponse(result) ? result : response;
@@ -165,22 +166,22 @@ function checkOptions(options: Options<never>): CronHandlerOptions {
 
 /** The reason for a 401 is only logged, because the caller could be anyone. */
 async function authorize(
-  incoming: IncomingRequest,
+  incomingRequest: IncomingRequest,
   { env, url }: Omit<QStashOptions, "store">,
 ): Promise<Response | undefined> {
-  const envSources = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
-  if (await hasSecret(incoming.request.headers, readSecrets(envSources))) return undefined;
+  const envSources = [env ?? {}, incomingRequest.worker?.env ?? {}, processEnv()];
+  if (await hasValidSecret(incomingRequest.request.headers, readSecrets(envSources))) return undefined;
   const readEnv = (name: string) =>
     envSources.map((source) => readVariable(source, name)).find(Boolean) ?? "";
-  const problem = await findSignatureProblem(incoming, readEnv, url);
-  if (problem === undefined) return undefined;
-  console.warn(`holdfast: withQStash rejected a request: ${problem}.`);
+  const signatureProblem = await findSignatureProblem(incomingRequest, readEnv, url);
+  if (signatureProblem === undefined) return undefined;
+  console.warn(`holdfast: withQStash rejected a request: ${signatureProblem}.`);
   return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
 }
 
 /** Hono may send either the returned response or `c.res`, so a failure in either one wins. */
-function findResult(returnValue: unknown, incoming: IncomingRequest): unknown {
-  const responses = [returnValue, incoming.readResponse?.()].filter(isResponse);
+function pickHandlerResult(returnValue: unknown, incomingRequest: IncomingRequest): unknown {
+  const responses = [returnValue, incomingRequest.readResponse?.()].filter(isResponse);
   return responses.find(({ ok }) => !ok) ?? responses[0] ?? returnValue;
 }
 

@@ -27,30 +27,32 @@ export async function findSignatureProblem(
   const token = request.headers.get("upstash-signature");
   if (!token)
     return "it has no Upstash-Signature header. For a manual run, set CRON_SECRET and send it as a bearer token";
-  const keys = readKeys(request.headers, readEnv);
-  if (keys.length === 0)
+  const signingKeys = readSigningKeys(request.headers, readEnv);
+  if (signingKeys.length === 0)
     return (
-      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${findKeySource(readEnv)}. ` +
+      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${describeKeySource(readEnv)}. ` +
       "In a Worker, call the route with (request, env, ctx)"
     );
-  const claims = await verify(token, keys, findKeySource(readEnv));
+  const claims = await verifyToken(token, signingKeys, describeKeySource(readEnv));
   if (typeof claims === "string") return claims;
   if (url !== undefined && claims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
   if (url === undefined && !matchesSignedUrl(claims.sub ?? "", request.url))
     return "it was signed for another path or query. If a proxy or a rewrite changes them, set the url option to the public URL";
-  const digest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
-  if (digest === String(claims.body).replace(/=+$/, "")) return undefined;
+  const bodyDigest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
+  if (bodyDigest === String(claims.body).replace(/=+$/, "")) return undefined;
   return "its body doesn't match the signature. Check that no proxy or middleware changes the body";
 }
 
 /** Each QStash region has its own keys, in variables such as `US_EAST_1_QSTASH_CURRENT_SIGNING_KEY`. */
-function readKeys(headers: Headers, readEnv: ReadVariable): string[] {
+function readSigningKeys(headers: Headers, readEnv: ReadVariable): string[] {
   const region = headers.get("upstash-region")?.toUpperCase().replaceAll("-", "_") ?? "";
   // The header isn't signed, so it must not be able to select an arbitrary variable.
-  const prefixes = /^[A-Z]{2}_[A-Z]+_\d$/.test(region) ? [`${region}_`, ""] : [""];
-  return prefixes
-    .flatMap((prefix) => ["CURRENT", "NEXT"].map((slot) => readEnv(`${prefix}QSTASH_${slot}_SIGNING_KEY`)))
+  const envPrefixes = /^[A-Z]{2}_[A-Z]+_\d$/.test(region) ? [`${region}_`, ""] : [""];
+  return envPrefixes
+    .flatMap((prefix) =>
+      ["CURRENT", "NEXT"].map((keyVersion) => readEnv(`${prefix}QSTASH_${keyVersion}_SIGNING_KEY`)),
+    )
     .filter((key) => key !== "");
 }
 
@@ -58,18 +60,18 @@ function readKeys(headers: Headers, readEnv: ReadVariable): string[] {
  * With `QSTASH_DEV`, Upstash's SDK accepts its development server's keys automatically. Holdfast doesn't, because those
  * keys are public, so anyone could run the job if the variable reached production.
  */
-function findKeySource(readEnv: ReadVariable): string {
+function describeKeySource(readEnv: ReadVariable): string {
   return ["true", "1"].includes(readEnv("QSTASH_DEV"))
     ? "the output of the development server (npx @upstash/qstash-cli dev), because Holdfast doesn't load keys for QSTASH_DEV"
     : "the Upstash console";
 }
 
-async function verify(
+async function verifyToken(
   token: string,
-  keys: readonly string[],
+  signingKeys: readonly string[],
   keySource: string,
 ): Promise<JWTPayload | string> {
-  for (const key of keys) {
+  for (const key of signingKeys) {
     try {
       const { payload } = await jwtVerify(token, new TextEncoder().encode(key), {
         algorithms: ["HS256"],

@@ -5,10 +5,11 @@
  */
 export function matchesSignedUrl(signedUrl: string, receivedUrl: string): boolean {
   try {
-    const [signed, received] = [new URL(signedUrl), new URL(receivedUrl)];
-    const path = trimPath(received);
+    const [parsedSigned, parsedReceived] = [new URL(signedUrl), new URL(receivedUrl)];
+    const path = trimPath(parsedReceived);
     return (
-      matchesPath(trimPath(signed), path) && matchesQuery(signed.searchParams, received.searchParams, path)
+      matchesPath(trimPath(parsedSigned), path) &&
+      matchesQuery(parsedSigned.searchParams, parsedReceived.searchParams, path)
     );
   } catch {
     // A URL can't be parsed, or a path segment can't be decoded.
@@ -20,27 +21,27 @@ function trimPath({ pathname }: URL): string {
   return pathname.replace(/\/$/, "");
 }
 
-function matchesPath(signed: string, received: string): boolean {
-  if (signed === received) return true;
+function matchesPath(signedPath: string, receivedPath: string): boolean {
+  if (signedPath === receivedPath) return true;
   // Supabase removes exactly this prefix. Without the function's name too, the path would be another function's.
-  if (signed.startsWith("/functions/v1/")) return signed === `/functions/v1${received}`;
-  // `received` starts with a slash, so only whole segments can be missing. The root would match every message.
-  return received !== "" && signed.endsWith(received);
+  if (signedPath.startsWith("/functions/v1/")) return signedPath === `/functions/v1${receivedPath}`;
+  // `receivedPath` starts with a slash, so only whole segments can be missing. The root would match every message.
+  return receivedPath !== "" && signedPath.endsWith(receivedPath);
 }
 
-function matchesQuery(signed: URLSearchParams, received: URLSearchParams, path: string): boolean {
+function matchesQuery(signedQuery: URLSearchParams, receivedQuery: URLSearchParams, path: string): boolean {
   // A repeated parameter must keep its order, because `get` returns the first value.
-  const isUnchanged = (name: string) =>
-    JSON.stringify(signed.getAll(name)) === JSON.stringify(received.getAll(name));
-  if (![...signed.keys()].every(isUnchanged)) return false;
+  const isParamUnchanged = (name: string) =>
+    JSON.stringify(signedQuery.getAll(name)) === JSON.stringify(receivedQuery.getAll(name));
+  if (![...signedQuery.keys()].every(isParamUnchanged)) return false;
   // A catch-all parameter arrives as either `slug=a/b` or `slug=a&slug=b`.
-  const addedValues = [...new Set(received.keys())]
-    .filter((name) => !signed.has(name))
-    .map((name) => received.getAll(name).join("/"));
+  const addedValues = [...new Set(receivedQuery.keys())]
+    .filter((name) => !signedQuery.has(name))
+    .map((name) => receivedQuery.getAll(name).join("/"));
   // If a host copies a segment to the query without encoding it, a plus sign becomes a space.
   return (
     addedValues.length === 0 ||
-    [path, path.replaceAll("+", " ")].some((candidate) => arePathParameters(addedValues, candidate))
+    [path, path.replaceAll("+", " ")].some((candidatePath) => arePathParameters(addedValues, candidatePath))
   );
 }
 
@@ -53,9 +54,9 @@ function arePathParameters(values: readonly string[], path: string): boolean {
     .map(decodeURIComponent);
   const unusedIndexes = new Set(segments.keys());
   return values.every((value) => {
-    const start = [...unusedIndexes].find(
+    const segmentIndex = [...unusedIndexes].find(
       (index) => segments[index] && (value === segments[index] || value === segments.slice(index).join("/")),
     );
-    return start !== undefined && unusedIndexes.delete(start);
+    return segmentIndex !== undefined && unusedIndexes.delete(segmentIndex);
   });
 }

@@ -10,13 +10,13 @@ export async function awaitResponseEnd(
   adapter: RequestAdapter,
   { job, occurrence, signal }: ScheduledRun,
 ): Promise<void> {
-  const aborted = new Promise<void>((resolve) => {
+  const abortPromise = new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
     else signal.addEventListener("abort", () => resolve());
   });
   // `responseEnded` comes first in the race below, so there's no warning if the response has already ended.
-  const isLate = Promise.race([adapter.closed(), aborted]).then(() => true);
-  if (await Promise.race([responseEnded.then(() => false), isLate]))
+  const closedOrAborted = Promise.race([adapter.closed(), abortPromise]).then(() => true);
+  if (await Promise.race([responseEnded.then(() => false), closedOrAborted]))
     console.warn(
       `holdfast: the handler for ${job} ${occurrence} returned without ending its response. If the response never ` +
         "ends, the run counts as crashed and may be repeated. Always end the response, e.g., with res.end().",

@@ -1,4 +1,4 @@
-import { createBackground } from "../../../core/background.ts";
+import { createBackgroundRunner } from "../../../core/background.ts";
 import { processEnv, readVariable } from "../../../core/platform.ts";
 import {
   classifyResponse,
@@ -8,17 +8,17 @@ import {
   UnsuccessfulWork,
 } from "../../../runs/results/response-rule.ts";
 import { MINUTE_MS } from "../../../runs/validate.ts";
-import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
+import { type CronHandlerOptions, createInvocationHandler, type ScheduledRun } from "../handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { holdfastErrorResponse, responseWithAdvice } from "../responses.ts";
-import { hasSecret, readSecrets } from "../secret.ts";
+import { holdfastErrorResponse, responseForOutcome } from "../responses.ts";
+import { hasValidSecret, readSecrets } from "../secret.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { describeInvocation } from "./invocation.ts";
 import type { RequestAdapter } from "./request-adapter.ts";
 import { rejectUnauthorized } from "./unauthorized.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
-const DEFAULT_LIMIT_MS = 5 * MINUTE_MS;
+const DEFAULT_TIME_LIMIT_MS = 5 * MINUTE_MS;
 /** The lock must outlast the function even if Vercel doesn't report its deadline. A later deadline extends this. */
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
@@ -29,28 +29,37 @@ const RERUN_HINT =
 type JobCallback = (run: ScheduledRun) => unknown;
 
 /** Runs the work for one request unless it's a duplicate, and returns a response describing the outcome. */
-type Deliver<Args> = (adapter: RequestAdapter, args: Args, callback: JobCallback) => Promise<Response>;
+type DeliveryHandler<Args> = (
+  adapter: RequestAdapter,
+  args: Args,
+  callback: JobCallback,
+) => Promise<Response>;
 
 /** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
-export function createDelivery<Args extends unknown[]>(
+export function createDeliveryHandler<Args extends unknown[]>(
   maker: string,
   name: JobName<Args>,
   fn: unknown,
   options: CronHandlerOptions,
-): Deliver<Args> {
-  const platform = { maker, limitMs: DEFAULT_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
+): DeliveryHandler<Args> {
+  const platform = { maker, limitMs: DEFAULT_TIME_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
   // If `name` is a function, the job name isn't known until a request arrives, so validate the options with a
   // placeholder name.
-  const handle = createHandler(platform, typeof name === "function" ? "any" : name, fn, options);
+  const handleInvocation = createInvocationHandler(
+    platform,
+    typeof name === "function" ? "any" : name,
+    fn,
+    options,
+  );
   // Fall back to the process environment, because `env` may lack Vercel's own variables. Without them, a preview would
   // be mistaken for production.
   const readEnv = (variable: string) =>
     readVariable(options.env ?? {}, variable) || readVariable(processEnv(), variable);
 
-  const deliver: Deliver<Args> = async (adapter, args, callback) => {
+  const authorizeAndRun: DeliveryHandler<Args> = async (adapter, args, callback) => {
     const { headers } = adapter.request;
     const secrets = readSecrets([options.env ?? {}, processEnv()]);
-    if (!(await hasSecret(headers, secrets))) return rejectUnauthorized(maker, headers, secrets);
+    if (!(await hasValidSecret(headers, secrets))) return rejectUnauthorized(maker, headers, secrets);
     const job = await findJobName(name, args);
     if (job === undefined) return missingNameResponse(maker);
     return runJob(job, adapter, callback, secrets).catch((error) => holdfastErrorResponse(job, error));
@@ -69,28 +78,29 @@ export function createDelivery<Args extends unknown[]>(
       readEnv,
       secrets,
     );
-    const giveUp = new AbortController();
+    const retryController = new AbortController();
     const invocation = {
       client: { host: "vercel" },
       run: { ...platform.run, ...run },
       origin,
-      stopRetrying: giveUp.signal,
-      knownLimit: findVercelTimeLimit(),
+      stopRetryingSignal: retryController.signal,
+      reportedTimeLimit: findVercelTimeLimit(),
     };
-    const outcome = await handle(invocation, (attempt) =>
-      runAttempt(adapter, () => callback(attempt), giveUp),
+    const outcome = await handleInvocation(invocation, (attempt) =>
+      runAttempt(adapter, () => callback(attempt), retryController),
     );
     // Log the error, because the response doesn't include it.
     if ("error" in outcome && !(outcome.error instanceof FailedResponse))
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
-    return responseWithAdvice(outcome, RERUN_HINT);
+    return responseForOutcome(outcome, RERUN_HINT);
   }
 
   return (adapter, args, callback) => {
-    const response = deliver(adapter, args, callback);
+    const response = authorizeAndRun(adapter, args, callback);
     // Keep the process alive until the outcome is recorded. If the handler writes its own response, that response ends
     // before the outcome is recorded, and Vercel may then freeze the process.
-    if (adapter.status() !== undefined) createBackground(maker, undefined)(response, { endsWithCall: true });
+    if (adapter.status() !== undefined)
+      createBackgroundRunner(maker, undefined)(response, { endsWithCall: true });
     return response;
   };
 }
@@ -100,12 +110,12 @@ const AUTH_FAILURE_STATUSES = [401, 403];
 
 /**
  * Runs one attempt, and throws if the work isn't done. This checks the framework's response, which `cron.run` can't
- * see. It also aborts `giveUp` if the handler rejects the caller, because `cron.run` would otherwise retry.
+ * see. It also aborts `retryController` if the handler rejects the caller, because `cron.run` would otherwise retry.
  */
 async function runAttempt(
   adapter: RequestAdapter,
   callback: () => unknown,
-  giveUp: AbortController,
+  retryController: AbortController,
 ): Promise<unknown> {
   const responseHead = () => ({ status: adapter.status() ?? 200 });
   const hasFailed = () => classifyResponse(responseHead()) !== "done";
@@ -116,7 +126,8 @@ async function runAttempt(
     return result;
   } catch (error) {
     // Another attempt would be rejected too, or would find the response already used.
-    if (error instanceof FailedResponse || hasFailed() || adapter.hasResponded()) giveUp.abort(error);
+    if (error instanceof FailedResponse || hasFailed() || adapter.hasResponded())
+      retryController.abort(error);
     throw error;
   }
 }

@@ -19,14 +19,14 @@ export async function describeInvocation(
   const expression = request.headers.get("x-vercel-schedule-expression");
   const triggerOptions = { ...(expression && { firedBy: expression }), ...fromVercel(request) };
   const run = {
-    ...defaultsWithoutTime(triggerOptions, schedule),
+    ...runOptionsIfNoOccurrence(triggerOptions, schedule),
     ...triggerOptions,
     job: qualifyJobName(job, readEnv),
   };
   return { run, origin: { trigger: await getTriggerName(request, secrets) } };
 }
 
-function defaultsWithoutTime(
+function runOptionsIfNoOccurrence(
   triggerOptions: ReturnType<typeof fromVercel>,
   schedule: string | undefined,
 ): Partial<CronRunOptions> {
@@ -53,7 +53,7 @@ function getTriggerName({ url, headers }: WebRequest, secrets: readonly string[]
 function withoutSecret(search: string, secrets: readonly string[]): string {
   const secretSuffixes = secrets
     .flatMap((secret) => [secret, encodeURIComponent(secret)])
-    .map((variant) => encodeQueryText(`=${variant}`));
+    .map((secretVariant) => encodeQueryText(`=${secretVariant}`));
   const parameters = search.slice(1).split("&");
   const query = parameters
     .filter((parameter) => !secretSuffixes.some((suffix) => parameter.endsWith(suffix)))

@@ -20,11 +20,11 @@ export interface NodeResponse {
 }
 
 export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequest) {
-  const copy = new Headers();
+  const webHeaders = new Headers();
   // `Headers` rejects HTTP/2 pseudo-headers.
   for (const [name, value] of Object.entries(headers))
-    if (value !== undefined && !name.startsWith(":")) copy.set(name, String(value));
-  return { url: new URL(originalUrl, "http://localhost").href, headers: copy };
+    if (value !== undefined && !name.startsWith(":")) webHeaders.set(name, String(value));
+  return { url: new URL(originalUrl, "http://localhost").href, headers: webHeaders };
 }
 
 /**
@@ -35,7 +35,7 @@ export function waitForNodeEnd(res: NodeResponse): Promise<void> {
   const { end, destroy } = res;
   // Test mocks often lack these members. In that case, the handler is done when it returns.
   if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
-  const piped = new Promise<void>((resolve) => res.once?.("pipe", resolve));
+  const pipeStarted = new Promise<void>((resolve) => res.once?.("pipe", resolve));
   return new Promise((resolve, reject) => {
     // Wrap `end` and `destroy`, because they emit no events once the connection is closed.
     res.end = (...args) => {
@@ -49,7 +49,7 @@ export function waitForNodeEnd(res: NodeResponse): Promise<void> {
     };
     // Stop waiting if a stream or file is piped into a closed connection, because that stream will never end the
     // response.
-    void Promise.all([piped, waitForNodeClose(res)]).then(() => resolve());
+    void Promise.all([pipeStarted, waitForNodeClose(res)]).then(() => resolve());
   });
 }
 

@@ -11,7 +11,7 @@ export interface VercelRun {
   readonly scheduledAt: Date | string;
 }
 
-type Known = Pick<
+type VercelRunOptions = Pick<
   CronRunOptions,
   "occurrence" | "schedule" | "firedBy" | "timeZone" | "skewMs" | "missedAfterMs" | "metadata"
 > & {
@@ -19,11 +19,11 @@ type Known = Pick<
 };
 
 /** Vercel Schedules start up to 15 minutes late. */
-const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
+const MAX_SCHEDULE_DELAY_MS = 16 * MINUTE_MS;
 /**
  * Vercel's older cron jobs start at any time within the scheduled hour on the free plan, which allows one run a day.
  */
-const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
+const MAX_DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
 const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
 
 /**
@@ -49,52 +49,58 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
  */
 // biome-ignore lint/suspicious/noExplicitAny: TypeScript rejects `{ job, ...result }` if the result's `job` is required, and `cron.run(result)` if it's optional.
 export function fromVercel(run: VercelRun): any;
-export function fromVercel(run: { readonly headers: Headers } | VercelRun): Known;
-export function fromVercel(run: { readonly headers: Headers } | VercelRun): Known {
-  if (!("headers" in run)) return fromSchedule(run);
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelRunOptions;
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelRunOptions {
+  if (!("headers" in run)) return optionsFromScheduledRun(run);
   const { headers } = run;
   const firedBy = headers.get("x-vercel-cron-schedule");
-  const scheduledRun = readSchedule(headers);
-  if (scheduledRun) return { ...fromSchedule(scheduledRun), ...(firedBy && { firedBy }) };
-  return firedBy ? fromCronJob(firedBy) : {};
+  const scheduledRun = readScheduledRun(headers);
+  if (scheduledRun) return { ...optionsFromScheduledRun(scheduledRun), ...(firedBy && { firedBy }) };
+  return firedBy ? optionsFromCronJob(firedBy) : {};
 }
 
 /** How late any of Vercel's schedulers may start a job with this expression. */
 export function findLongestDelayMs(expression = ""): number {
-  return AT_MOST_DAILY_PATTERN.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
+  return AT_MOST_DAILY_PATTERN.test(expression) ? MAX_DAILY_DELAY_MS : MAX_SCHEDULE_DELAY_MS;
 }
 
 export function readScheduleName(headers: Headers): string | undefined {
   const name = headers.get("x-vercel-schedule-name");
-  return name ? qualifyName(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;
+  return name
+    ? withNamespacePrefix(name, headers.get("x-vercel-schedule-namespace") || undefined)
+    : undefined;
 }
 
-function qualifyName(name: string, namespace = "default"): string {
+function withNamespacePrefix(name: string, namespace = "default"): string {
   return namespace === "default" ? name : `${namespace}/${name}`;
 }
 
-function readSchedule(headers: Headers): VercelRun | undefined {
-  const header = (suffix: string) => headers.get(`x-vercel-schedule-${suffix}`);
-  const [name, scheduledAt, namespace] = [header("name"), header("scheduled-at"), header("namespace")];
+function readScheduledRun(headers: Headers): VercelRun | undefined {
+  const getScheduleHeader = (suffix: string) => headers.get(`x-vercel-schedule-${suffix}`);
+  const [name, scheduledAt, namespace] = [
+    getScheduleHeader("name"),
+    getScheduleHeader("scheduled-at"),
+    getScheduleHeader("namespace"),
+  ];
   if (!name || !scheduledAt) return undefined;
   return { name, scheduledAt, executionId: headers.get("ce-id") ?? "", ...(namespace && { namespace }) };
 }
 
-function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun): Known {
+function optionsFromScheduledRun({ name, namespace, executionId, scheduledAt }: VercelRun): VercelRunOptions {
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
     throw invalid("fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.");
-  const job = qualifyName(name, namespace);
-  return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };
+  const job = withNamespacePrefix(name, namespace);
+  return { job, occurrence, missedAfterMs: MAX_SCHEDULE_DELAY_MS, metadata: { execution: executionId } };
 }
 
-function fromCronJob(firedBy: string): Known {
+function optionsFromCronJob(firedBy: string): VercelRunOptions {
   // Older cron jobs always run in UTC.
   const baseOptions = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY_PATTERN.exec(firedBy) ?? [];
   // A daily job may start at any time in its scheduled hour, so `skewMs` allows a start before the scheduled minute.
   if (minute !== undefined)
-    return { ...baseOptions, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
+    return { ...baseOptions, missedAfterMs: MAX_DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
   // More frequent jobs start at any second of their scheduled minute. If the job may be due in two consecutive minutes,
   // set `skewMs` to 0. A start near the end of a minute probably belongs to that minute. It's less likely to be the
   // next minute's run, arriving at a machine whose clock is slow.
@@ -102,8 +108,8 @@ function fromCronJob(firedBy: string): Known {
 }
 
 function hasAdjacentMinutes(expression: string): boolean {
-  const [minutes] = expression.split(" ");
-  const hourlySchedule = parseStoredSchedule({ schedule: `${minutes} * * * *`, timeZone: null });
+  const [minuteField] = expression.split(" ");
+  const hourlySchedule = parseStoredSchedule({ schedule: `${minuteField} * * * *`, timeZone: null });
   // `cron.run` rejects invalid expressions.
   if (!hourlySchedule) return false;
   const times = timesBetween(hourlySchedule, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);

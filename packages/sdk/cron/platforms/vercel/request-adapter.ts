@@ -17,7 +17,7 @@ export interface WebRequest {
 }
 
 /** The first argument of a route that returns a `Response`. */
-type ReturningInput =
+type ResponseRouteInput =
   | WebRequest // Next.js App Router and plain Vercel functions
   | { readonly request: WebRequest } // SvelteKit, Astro, React Router
   | { readonly req: WebRequest } // h3 2
@@ -25,10 +25,10 @@ type ReturningInput =
   | { readonly node: { readonly req: NodeRequest } }; // h3 1
 
 /** The first argument of any route. Next.js Pages Router and Express routes take `(req, res)`. */
-export type RouteInput = ReturningInput | NodeRequest;
+export type RouteInput = ResponseRouteInput | NodeRequest;
 
 /** What a route returns when Holdfast responds. `(req, res)` routes write to `res` and return nothing. */
-export type RouteAnswer<Input> = [Input] extends [ReturningInput]
+export type RouteResponse<Input> = [Input] extends [ResponseRouteInput]
   ? Response
   : [Input] extends [NodeRequest]
     ? undefined

@@ -2,8 +2,8 @@ import type { NotInferred } from "../../../runs/no-infer.ts";
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
 import type { JobName } from "../job-name.ts";
 import { awaitResponseEnd } from "./await-response-end.ts";
-import { createDelivery } from "./delivery.ts";
-import { createRequestAdapter, type RouteAnswer, type RouteInput } from "./request-adapter.ts";
+import { createDeliveryHandler } from "./delivery.ts";
+import { createRequestAdapter, type RouteInput, type RouteResponse } from "./request-adapter.ts";
 import { trackNextCallback } from "./track-next-callback.ts";
 
 /**
@@ -42,15 +42,15 @@ export function vercelCron<Input extends RouteInput = Request, Rest extends unkn
   job: JobName<[input: Input, ...rest: NotInferred<Rest>]>,
   fn: (run: ScheduledRun, input: Input, ...rest: Rest) => unknown,
   options: CronHandlerOptions = {},
-): (input: Input, ...rest: Rest) => Promise<RouteAnswer<Input>> {
-  const deliver = createDelivery("vercelCron", job, fn, options);
+): (input: Input, ...rest: Rest) => Promise<RouteResponse<Input>> {
+  const handleDelivery = createDeliveryHandler("vercelCron", job, fn, options);
   return async (...routeArgs) => {
     const { args, exchange, checkResult } = trackNextCallback(
       routeArgs,
       createRequestAdapter("vercelCron", routeArgs),
     );
-    const response = await deliver(exchange, args, async (run) => checkResult(await fn(run, ...args)));
-    return (exchange.hasResponded() ? undefined : await exchange.answer(response)) as RouteAnswer<Input>;
+    const response = await handleDelivery(exchange, args, async (run) => checkResult(await fn(run, ...args)));
+    return (exchange.hasResponded() ? undefined : await exchange.answer(response)) as RouteResponse<Input>;
   };
 }
 
@@ -82,24 +82,24 @@ export function withVercelCron<
   job: JobName<[input: Input, ...rest: NotInferred<Rest>]>,
   handler: (input: Input, ...rest: Rest) => Result,
   options: CronHandlerOptions = {},
-): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteAnswer<Input>> {
-  const deliver = createDelivery("withVercelCron", job, handler, options);
-  return async (...routeArgs): Promise<Awaited<Result> | RouteAnswer<Input>> => {
+): (input: Input, ...rest: Rest) => Promise<Awaited<Result> | RouteResponse<Input>> {
+  const handleDelivery = createDeliveryHandler("withVercelCron", job, handler, options);
+  return async (...routeArgs): Promise<Awaited<Result> | RouteResponse<Input>> => {
     const { args, exchange, errorForwarded, checkResult } = trackNextCallback(
       routeArgs,
       createRequestAdapter("withVercelCron", routeArgs),
     );
-    let latestCall: Promise<Result> | undefined;
-    const response = await deliver(exchange, args, async (run) => {
+    let latestHandlerCall: Promise<Result> | undefined;
+    const response = await handleDelivery(exchange, args, async (run) => {
       const responseEnded = exchange.ended();
       // If the handler throws, `ended` is never awaited, so prevent an unhandled rejection.
       responseEnded.catch(() => {});
-      latestCall = (async () => handler(...args))();
-      const result = await latestCall;
+      latestHandlerCall = (async () => handler(...args))();
+      const result = await latestHandlerCall;
       await awaitResponseEnd(Promise.race([responseEnded, errorForwarded]), exchange, run);
       return checkResult(result);
     });
-    if (latestCall) return await latestCall;
-    return (await exchange.answer(response)) as RouteAnswer<Input>;
+    if (latestHandlerCall) return await latestHandlerCall;
+    return (await exchange.answer(response)) as RouteResponse<Input>;
   };
 }

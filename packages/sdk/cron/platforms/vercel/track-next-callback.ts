@@ -1,11 +1,11 @@
 import type { RequestAdapter } from "./request-adapter.ts";
 
 /** Express treats any other truthy value as an error. */
-const SKIP_SIGNALS: readonly unknown[] = ["route", "router"];
+const SKIP_ROUTE_VALUES: readonly unknown[] = ["route", "router"];
 
-type Next = (...nextArgs: unknown[]) => unknown;
+type NextCallback = (...nextArgs: unknown[]) => unknown;
 
-interface NextTracker<Args> {
+interface NextCallbackTracker<Args> {
   readonly args: Args;
   /**
    * Its `hasResponded` also returns true once `next` receives an error, because the app's error handler then sends the
@@ -24,34 +24,34 @@ interface NextTracker<Args> {
 export function trackNextCallback<Args extends unknown[]>(
   routeArgs: Args,
   exchange: RequestAdapter,
-): NextTracker<Args> {
+): NextCallbackTracker<Args> {
   const args = [...routeArgs] as Args;
   const [request, , next] = routeArgs as unknown[] as [{ next?: unknown }, unknown, unknown];
-  let error: unknown;
+  let forwardedError: unknown;
   const errorForwarded = new Promise<void>((resolve) => {
     if (typeof next !== "function") return;
     const requestNext = request.next;
     const wrapNext =
-      (originalNext: Next): Next =>
+      (originalNext: NextCallback): NextCallback =>
       (...nextArgs) => {
-        if (nextArgs[0] && !SKIP_SIGNALS.includes(nextArgs[0])) {
-          error ??= nextArgs[0];
+        if (nextArgs[0] && !SKIP_ROUTE_VALUES.includes(nextArgs[0])) {
+          forwardedError ??= nextArgs[0];
           resolve();
         }
         // The handler moved on to later routes. Stop watching `request.next`, because their errors aren't the job's.
         else if (typeof requestNext === "function") request.next = requestNext;
         return originalNext(...nextArgs);
       };
-    args[2] = wrapNext(next as Next);
+    args[2] = wrapNext(next as NextCallback);
     // `res.sendFile` and `res.render` pass their errors to `request.next`.
-    if (typeof requestNext === "function") request.next = wrapNext(requestNext as Next);
+    if (typeof requestNext === "function") request.next = wrapNext(requestNext as NextCallback);
   });
   return {
     args,
-    exchange: { ...exchange, hasResponded: () => error !== undefined || exchange.hasResponded() },
+    exchange: { ...exchange, hasResponded: () => forwardedError !== undefined || exchange.hasResponded() },
     errorForwarded,
     checkResult(result) {
-      if (error !== undefined) throw error;
+      if (forwardedError !== undefined) throw forwardedError;
       // h3, and so Nuxt, treats a returned error like a thrown one.
       if (result instanceof Error) throw result;
       return result;

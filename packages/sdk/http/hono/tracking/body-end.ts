@@ -13,16 +13,16 @@ export type BodyEnd = "ended" | "cancelled" | "unknown";
 const bodyEnds = new WeakMap<Body, Promise<BodyEnd>>();
 
 /** Call this before reading a body. The returned function reports the body's end to `discardBody`. */
-export function trackEnd(body: Body): (end: BodyEnd) => void {
-  const end = withResolvers<BodyEnd>();
-  bodyEnds.set(body, end.promise);
-  return end.resolve;
+export function trackBodyEnd(body: Body): (end: BodyEnd) => void {
+  const bodyEndResolvers = withResolvers<BodyEnd>();
+  bodyEnds.set(body, bodyEndResolvers.promise);
+  return bodyEndResolvers.resolve;
 }
 
 /** Returns a pass-through stream to read instead, so `discardBody` can tell when the body ends. */
 export function withEndTracking(body: Body): Body {
   const reader = body.getReader();
-  const reportEnd = trackEnd(body);
+  const reportEnd = trackBodyEnd(body);
   let isCancelled = false;
   return new ReadableStream({
     async pull(controller) {

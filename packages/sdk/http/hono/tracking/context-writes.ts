@@ -6,28 +6,28 @@ import { isBodyInUse } from "./body-end.ts";
  * Called before a response becomes `c.res` and Hono merges in the previous response's headers. Can return a
  * replacement.
  */
-type Listener = ((response: Response) => void) | ((response: Response) => Response);
+type ResponseListener = ((response: Response) => void) | ((response: Response) => Response);
 
-const listeners = new WeakMap<Context, Set<Listener>>();
+const listenersByContext = new WeakMap<Context, Set<ResponseListener>>();
 
 /**
  * The newest listener runs first, so it sees the response before older listeners change it.
  *
  * @returns a function that removes the listener.
  */
-export function onResponse(c: Context, listener: Listener): () => void {
-  const contextListeners = listeners.get(c) ?? interceptResponseSetter(c);
+export function onResponse(c: Context, listener: ResponseListener): () => void {
+  const contextListeners = listenersByContext.get(c) ?? interceptResponseSetter(c);
   contextListeners.add(listener);
   return () => contextListeners.delete(listener);
 }
 
-function interceptResponseSetter(c: Context): Set<Listener> {
-  const contextListeners = new Set<Listener>();
+function interceptResponseSetter(c: Context): Set<ResponseListener> {
+  const contextListeners = new Set<ResponseListener>();
   const prototype: object = Object.getPrototypeOf(c);
   Object.defineProperty(c, "res", {
     get: () => Reflect.get(prototype, "res", c),
-    set(assigned: Response | undefined) {
-      let response = assigned;
+    set(assignedResponse: Response | undefined) {
+      let response = assignedResponse;
       if (response)
         for (const listener of [...contextListeners].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
@@ -37,7 +37,7 @@ function interceptResponseSetter(c: Context): Set<Listener> {
     },
     configurable: true,
   });
-  listeners.set(c, contextListeners);
+  listenersByContext.set(c, contextListeners);
   return contextListeners;
 }
 
@@ -47,12 +47,12 @@ function interceptResponseSetter(c: Context): Set<Listener> {
  */
 export function onSubstepStart({ req }: Context, listener: () => void): void {
   const stepIndex = req.routeIndex;
-  let current = stepIndex;
+  let currentIndex = stepIndex;
   function set(index: number): void {
-    current = index;
+    currentIndex = index;
     if (index === stepIndex) listener();
   }
-  Object.defineProperty(req, "routeIndex", { get: () => current, set, configurable: true });
+  Object.defineProperty(req, "routeIndex", { get: () => currentIndex, set, configurable: true });
 }
 
 /**
@@ -76,9 +76,9 @@ export function copyErrorResponse(response: Response): Response {
  * headers into the new one.
  */
 export function replaceWithCopy(c: Context, copy: Response): void {
-  const removed = ENCODING_HEADERS.filter((name) => !copy.headers.has(name));
+  const removedHeaders = ENCODING_HEADERS.filter((name) => !copy.headers.has(name));
   c.res = copy;
-  for (const name of removed) c.res.headers.delete(name);
+  for (const name of removedHeaders) c.res.headers.delete(name);
 }
 
 /** In Hono 5, context methods are getters and can't be assigned. */

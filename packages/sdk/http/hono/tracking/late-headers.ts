@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
 import { isBodyInUse } from "./body-end.ts";
 import { onResponse, replaceMethod } from "./context-writes.ts";
-import { consumeStatus, readStepStatus, trackStatusCalls } from "./late-status.ts";
+import { consumeStatusCalls, readStepStatus, trackStatusCalls } from "./late-status.ts";
 
 // After a timeout, the handler shares its context with the response sent to the client. Builders such as `c.json()`
 // copy that response's headers, so the handler's response would inherit the timeout's content type, encoding, or
@@ -11,7 +11,7 @@ const RESPONSE_BUILDERS = ["newResponse", "body", "text", "json", "html"] as con
 /** Headers specific to one response. Others, such as CORS headers, apply to any response to the request. */
 const PER_RESPONSE_HEADERS = /^(content-.*|transfer-encoding|retry-after|etag|cache-control|link|location)$/;
 
-type Builder = (...args: unknown[]) => Response | Promise<Response>;
+type ResponseBuilder = (...args: unknown[]) => Response | Promise<Response>;
 type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
 
 interface HeaderState {
@@ -20,7 +20,7 @@ interface HeaderState {
   /** Headers set before any response. */
   earlyHeaders: Headers;
   /** `c.header()` calls since the latest response. */
-  readonly lateCalls: HeaderArgs[];
+  readonly lateHeaderCalls: HeaderArgs[];
 }
 
 const headerStates = new WeakMap<Context, HeaderState>();
@@ -32,7 +32,7 @@ export function readHeaders(c: Context): Headers {
 
 export async function runWithIsolatedHeaders(
   c: Context,
-  run: (next: Next) => unknown,
+  runStep: (next: Next) => unknown,
   next: Next,
 ): Promise<unknown> {
   const state = isolateHeaders(c);
@@ -40,7 +40,7 @@ export async function runWithIsolatedHeaders(
   if (!c.finalized) state.earlyHeaders = readHeaders(c);
   state.isStepRunning = true;
   try {
-    const result = await run(() => {
+    const result = await runStep(() => {
       hasCalledNext = true;
       state.isStepRunning = false;
       return next();
@@ -59,9 +59,9 @@ export async function runWithIsolatedHeaders(
 
 /** Call before any steps run. */
 export function isolateHeaders(c: Context): HeaderState {
-  const existing = headerStates.get(c);
-  if (existing) return existing;
-  const state: HeaderState = { isStepRunning: false, earlyHeaders: readHeaders(c), lateCalls: [] };
+  const existingState = headerStates.get(c);
+  if (existingState) return existingState;
+  const state: HeaderState = { isStepRunning: false, earlyHeaders: readHeaders(c), lateHeaderCalls: [] };
   headerStates.set(c, state);
   trackHeaderCalls(c, state);
   trackStatusCalls(c);
@@ -70,10 +70,10 @@ export function isolateHeaders(c: Context): HeaderState {
 }
 
 function trackHeaderCalls(c: Context, state: HeaderState): void {
-  const { header, error: errorBefore } = c;
+  const { header, error: initialError } = c;
   replaceMethod(c, "header", (...args: HeaderArgs) => {
-    const isLate = c.finalized || c.error !== errorBefore;
-    if (isLate) state.lateCalls.push(args);
+    const isAfterResponse = c.finalized || c.error !== initialError;
+    if (isAfterResponse) state.lateHeaderCalls.push(args);
     else setHeader(state.earlyHeaders, ...args);
     // `c.header()` would copy the response, and copying throws while the response is being sent. In Hono 4.13.0 and
     // earlier, it also throws afterward.
@@ -82,36 +82,41 @@ function trackHeaderCalls(c: Context, state: HeaderState): void {
   });
   // Forget the calls that belong to this response. Wait a microtask first, because middleware that replaces the
   // response, such as compression, may set its headers immediately afterward.
-  onResponse(c, () => queueMicrotask(() => state.lateCalls.splice(0)));
+  onResponse(c, () => queueMicrotask(() => state.lateHeaderCalls.splice(0)));
 }
 
 function replaceBuilders(c: Context, state: HeaderState): void {
   const newResponse = c.newResponse as (body: null) => Response;
   /** Maps each separately built response to the status it would have on the shared context. */
-  const sharedStatuses = new WeakMap<Response, number>();
+  const sharedContextStatuses = new WeakMap<Response, number>();
   for (const name of RESPONSE_BUILDERS) {
-    const build = c[name] as Builder;
+    const originalBuilder = c[name] as ResponseBuilder;
     replaceMethod(c, name, (...args: unknown[]) => {
-      if (!(c.finalized && state.isStepRunning)) return build(...args);
+      if (!(c.finalized && state.isStepRunning)) return originalBuilder(...args);
       const sharedResponse = newResponse(null);
-      function recordBuilt(response: Response): Response {
-        sharedStatuses.set(response, statusFromInit(args[1]) ?? sharedResponse.status);
+      function recordBuiltResponse(response: Response): Response {
+        sharedContextStatuses.set(response, statusFromInit(args[1]) ?? sharedResponse.status);
         // This may never become `c.res`, because Hono drops a second timeout's response.
-        consumeStatus(c, response);
+        consumeStatusCalls(c, response);
         return response;
       }
-      const builtResponse = (createIsolatedContext(c, sharedResponse, state)[name] as Builder)(...args);
-      return builtResponse instanceof Promise ? builtResponse.then(recordBuilt) : recordBuilt(builtResponse);
+      const builtResponse = (createIsolatedContext(c, sharedResponse, state)[name] as ResponseBuilder)(
+        ...args,
+      );
+      return builtResponse instanceof Promise
+        ? builtResponse.then(recordBuiltResponse)
+        : recordBuiltResponse(builtResponse);
     });
   }
   // Other middleware may also call a builder while the separate context is in use. If that middleware's response
   // replaces `c.res`, give the response the status and content type that it would have had on the shared context. Hono
   // doesn't merge the content type itself.
   onResponse(c, (response) => {
-    const status = sharedStatuses.get(response);
+    const status = sharedContextStatuses.get(response);
     if (status === undefined || !c.finalized) return response;
-    const type = c.res.headers.get("content-type");
-    if (type !== null && !response.headers.has("content-type")) response.headers.set("content-type", type);
+    const contentType = c.res.headers.get("content-type");
+    if (contentType !== null && !response.headers.has("content-type"))
+      response.headers.set("content-type", contentType);
     if (status === response.status) return response;
     return new Response(response.body, { status, headers: new Headers(response.headers) });
   });
@@ -126,10 +131,10 @@ function statusFromInit(init: unknown): number | undefined {
 function createIsolatedContext(
   c: Context,
   sharedResponse: Response,
-  { earlyHeaders, lateCalls }: HeaderState,
+  { earlyHeaders, lateHeaderCalls }: HeaderState,
 ): Context {
   const stepHeaders = new Headers(earlyHeaders);
-  for (const args of lateCalls) setHeader(stepHeaders, ...args);
+  for (const args of lateHeaderCalls) setHeader(stepHeaders, ...args);
   const headers = [
     ...[...sharedResponse.headers].filter(([name]) => !PER_RESPONSE_HEADERS.test(name)),
     ...[...stepHeaders].filter(([name]) => PER_RESPONSE_HEADERS.test(name)),

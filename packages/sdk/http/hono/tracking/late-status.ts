@@ -7,7 +7,7 @@ import { onResponse, replaceMethod } from "./context-writes.ts";
 interface StatusCall {
   readonly status: number;
   /** Whether `onError` was running. */
-  readonly isForError: boolean;
+  readonly isFromErrorHandler: boolean;
 }
 
 /** `c.status()` calls not yet consumed by a response. */
@@ -16,24 +16,25 @@ const pendingStatusCalls = new WeakMap<Context, readonly StatusCall[]>();
 /** Call once, before any steps run. */
 export function trackStatusCalls(c: Context): void {
   const setStatus = c.status;
-  function recordCall(status: number): void {
+  function recordStatusCall(status: number): void {
     pendingStatusCalls.set(c, [
       ...(pendingStatusCalls.get(c) ?? []),
-      { status, isForError: hasErrorWithoutResponse(c) },
+      { status, isFromErrorHandler: hasErrorWithoutResponse(c) },
     ]);
   }
-  recordCall(c.newResponse(null).status);
+  recordStatusCall(c.newResponse(null).status);
   replaceMethod(c, "status", (status: 200) => {
-    recordCall(status);
+    recordStatusCall(status);
     setStatus(status);
   });
-  onResponse(c, (response) => consumeStatus(c, response));
+  onResponse(c, (response) => consumeStatusCalls(c, response));
 }
 
 /** Prevents a failure status from leaking into a later response. */
-export function consumeStatus(c: Context, { status }: Response): void {
-  const isConsumed = (call: StatusCall) => call.isForError || (status >= 400 && call.status === status);
-  pendingStatusCalls.set(c, pendingStatusCalls.get(c)?.filter((call) => !isConsumed(call)) ?? []);
+export function consumeStatusCalls(c: Context, { status }: Response): void {
+  const belongsToResponse = (call: StatusCall) =>
+    call.isFromErrorHandler || (status >= 400 && call.status === status);
+  pendingStatusCalls.set(c, pendingStatusCalls.get(c)?.filter((call) => !belongsToResponse(call)) ?? []);
 }
 
 /** The default status a step would get if there had been no other response. */

@@ -15,21 +15,21 @@ export function unwrapContext<C extends object>(c: C): C {
 
 export async function runMountedStep(
   c: Context,
-  wrapper: (c: Context, next: Next) => unknown,
+  wrappedStep: (c: Context, next: Next) => unknown,
   next: Next,
   run: StepRun,
 ): Promise<unknown> {
   let hasCalledNext = false;
-  let isOwnResponse = false;
-  const isPreempted = () => c.finalized && !isOwnResponse && !hasCalledNext;
-  const lateResponse = () => (run.isLate && isPreempted() ? run.response : undefined);
+  let isResponseFromStep = false;
+  const hasOtherStepResponded = () => c.finalized && !isResponseFromStep && !hasCalledNext;
+  const lateResponse = () => (run.isLateResponse && hasOtherStepResponded() ? run.response : undefined);
 
   function respond(response: Response): void {
-    run.isLate = isPreempted();
+    run.isLateResponse = hasOtherStepResponded();
     recordMountedResponse(c, run, response);
-    if (!run.isLate) {
+    if (!run.isLateResponse) {
       c.res = response;
-      isOwnResponse = true;
+      isResponseFromStep = true;
     } else if (run.thrown) {
       // Another step has already responded, but set `c.res` anyway, because Hono lets an error response replace an
       // existing response.
@@ -38,27 +38,27 @@ export async function runMountedStep(
     }
   }
 
-  const view = new Proxy(c, {
+  const contextView = new Proxy(c, {
     get(_, key) {
-      if (key === "finalized" && isPreempted()) return lateResponse() !== undefined;
+      if (key === "finalized" && hasOtherStepResponded()) return lateResponse() !== undefined;
       return (key === "res" && lateResponse()) || Reflect.get(c, key);
     },
     set(_, key, value) {
       if (key === "error") run.thrown = { error: value };
       // `c.res = undefined` sets `c.finalized`. Record that this step did it, or it would look like another step
       // responded.
-      if (key === "res" && !value && !isPreempted()) isOwnResponse = true;
+      if (key === "res" && !value && !hasOtherStepResponded()) isResponseFromStep = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);
       return true;
     },
   });
-  contextsByView.set(view, c);
+  contextsByView.set(contextView, c);
   const unsubscribe = onResponse(c, () => {
-    isOwnResponse = false;
+    isResponseFromStep = false;
   });
   try {
-    return await wrapper(view, () => {
+    return await wrappedStep(contextView, () => {
       hasCalledNext = true;
       return next();
     });

@@ -6,16 +6,16 @@ import { hasErrorWithoutResponse } from "./late-status.ts";
 
 export interface Step {
   /** Whether this is its route's last step. Broader routes, such as a 404 page, may still follow. */
-  readonly isLast: boolean;
+  readonly isLastInRoute: boolean;
 }
 
 export interface StepRun extends Step {
   /** Whether the step combines the handler with other steps, as `every()` does. */
-  isCombined: boolean;
+  isCombinedStep: boolean;
   /** Whether Retry-After was set before the step started. Hono copies that header into the step's response. */
   readonly inheritsRetryAfter: boolean;
   /** Whether the request already had a response when this step produced its own. */
-  isLate: boolean;
+  isLateResponse: boolean;
   thrown?: { readonly error: unknown };
   /** The step's response, or the `onError` response for its error. */
   response?: Response | undefined;
@@ -26,71 +26,76 @@ export interface StepRun extends Step {
 export type ResponseHead = Pick<Response, "status" | "headers">;
 
 export function beginStepRun(c: Context, step: Step): StepRun {
-  const run = { ...step, isCombined: false, inheritsRetryAfter: hasRetryAfter(c), isLate: false };
+  const run = { ...step, isCombinedStep: false, inheritsRetryAfter: hasRetryAfter(c), isLateResponse: false };
   onSubstepStart(c, () => {
-    run.isCombined = step.isLast;
+    run.isCombinedStep = step.isLastInRoute;
   });
   return run;
 }
 
-export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
+export function recordStepEnd(c: Context, run: StepRun, result: unknown, errorBeforeStep: unknown): void {
   if (result) {
     const response = result as Response;
-    run.isLate = c.finalized && !isSameResponse(response, c.res);
-    recordResponse(c, run, response, hasErrorWithoutResponse(c));
-  } else if (c.finalized && c.error === errorBefore) {
+    run.isLateResponse = c.finalized && !isSameResponse(response, c.res);
+    recordStepResponse(c, run, response, hasErrorWithoutResponse(c));
+  } else if (c.finalized && c.error === errorBeforeStep) {
     // A combined step returns nothing, so `c.res` may come from a timeout inside it. Don't record that as the step's
     // own failure, which could release the key.
-    if (run.isCombined) run.response = c.res;
-    else recordResponse(c, run, c.res);
+    if (run.isCombinedStep) run.response = c.res;
+    else recordStepResponse(c, run, c.res);
   }
 }
 
 /** A step in a mounted app handles its own errors, so the response may be an error response. */
 export function recordMountedResponse(c: Context, run: StepRun, response: Response): void {
-  recordResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
-  if (run.thrown) recordFailure(c, run, describeError(run.thrown.error));
+  recordStepResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
+  if (run.thrown) recordStepFailure(c, run, responseHeadForError(run.thrown.error));
 }
 
 /**
  * The failure status comes from the error itself. `onError` doesn't know what the handler did, so the status it chooses
  * must never release the key.
  */
-export function recordError(c: Context, run: StepRun, error: unknown): void {
+export function recordStepError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
-  run.isLate = c.finalized;
-  recordFailure(c, run, describeError(error, readHeaders(c)));
+  run.isLateResponse = c.finalized;
+  recordStepFailure(c, run, responseHeadForError(error, readHeaders(c)));
   const unsubscribe = onResponse(c, (response) => {
     unsubscribe();
     // Hono 5 wraps thrown values that aren't Errors.
     if (c.error !== error && c.error?.cause !== error) return;
-    run.response = run.isLate ? copyErrorResponse(response) : response;
+    run.response = run.isLateResponse ? copyErrorResponse(response) : response;
   });
 }
 
 /** @param isDuringOtherError - If true, `onError` may have set the status and headers for another step's error. */
-export function recordResponse(
+export function recordStepResponse(
   c: Context,
   run: StepRun,
   response: Response,
   isDuringOtherError = false,
 ): void {
   run.response = response;
-  recordFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
+  recordStepFailure(
+    c,
+    run,
+    isDuringOtherError && response.status >= 400 ? responseHeadForError(undefined) : response,
+  );
 }
 
-function recordFailure(c: Context, run: StepRun, { status, headers }: ResponseHead): void {
+function recordStepFailure(c: Context, run: StepRun, { status, headers }: ResponseHead): void {
   run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
   // Drop Retry-After if it may have been inherited, either from before this step or from a response produced while it
   // ran.
-  if (run.inheritsRetryAfter || (run.isLate && hasRetryAfter(c))) run.failure?.headers.delete("retry-after");
+  if (run.inheritsRetryAfter || (run.isLateResponse && hasRetryAfter(c)))
+    run.failure?.headers.delete("retry-after");
 }
 
 /**
  * Only an `HTTPException` counts as the step's own response. Any other error becomes a 500 without headers, because a
  * Retry-After set before the error may have been meant for a 202.
  */
-function describeError(error: unknown, headers = new Headers()): ResponseHead {
+function responseHeadForError(error: unknown, headers = new Headers()): ResponseHead {
   if (!isHttpException(error)) return { status: 500, headers: new Headers() };
   // `getResponse()` throws if `onError` already consumed the `res` body.
   const response: Partial<ResponseHead> = error.res

@@ -4,7 +4,7 @@ import { invalid } from "../../../core/errors.ts";
 import { isolateHeaders, runWithIsolatedHeaders } from "./late-headers.ts";
 import { runMountedStep } from "./mounted-apps.ts";
 import { matchedEntries, type RouterEntry } from "./router.ts";
-import { beginStepRun, recordEnd, recordError, type Step, type StepRun } from "./step-run.ts";
+import { beginStepRun, recordStepEnd, recordStepError, type Step, type StepRun } from "./step-run.ts";
 
 // Tracks a request through Hono. A step is a middleware or handler that matches the request.
 //
@@ -20,7 +20,7 @@ export interface StepObserver {
 }
 
 const wrappedEntries = new WeakSet<RouterEntry>();
-const observers = new WeakMap<Context, readonly StepObserver[]>();
+const observersByContext = new WeakMap<Context, readonly StepObserver[]>();
 
 /**
  * @returns the current step's run.
@@ -31,24 +31,26 @@ export function observeDownstreamSteps(c: Context, observer: StepObserver): Step
   if (entries.length === 0)
     throw invalid("the middleware cannot track handlers in this version of Hono. Use Hono 4.10 to 5.");
   isolateHeaders(c);
-  for (const entry of entries.slice(c.req.routeIndex + 1)) if (!wrappedEntries.has(entry)) wrap(entry);
-  observers.set(c, [...(observers.get(c) ?? []), observer]);
+  for (const entry of entries.slice(c.req.routeIndex + 1))
+    if (!wrappedEntries.has(entry)) wrapRouterEntry(entry);
+  observersByContext.set(c, [...(observersByContext.get(c) ?? []), observer]);
   return beginStepRun(c, describeStep(c));
 }
 
-function wrap(entry: RouterEntry): void {
-  const original: RouterEntry = [...entry];
-  entry[0] = (c, next) => (observers.has(c) ? runStep(c, original, next) : original[0](c, next));
+function wrapRouterEntry(entry: RouterEntry): void {
+  const originalEntry: RouterEntry = [...entry];
+  entry[0] = (c, next) =>
+    observersByContext.has(c) ? runStep(c, originalEntry, next) : originalEntry[0](c, next);
   wrappedEntries.add(entry);
 }
 
-async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next): Promise<unknown> {
-  const activeObservers = observers.get(c) ?? [];
+async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next: Next): Promise<unknown> {
+  const activeObservers = observersByContext.get(c) ?? [];
   const run = beginStepRun(c, describeStep(c));
-  const errorBefore = c.error;
-  const isMounted = "__COMPOSED_HANDLER" in handler;
+  const errorBeforeStep = c.error;
+  const isInMountedApp = "__COMPOSED_HANDLER" in handler;
   const callStep = (stepNext: Next) =>
-    isMounted ? runMountedStep(c, call, stepNext, run) : call(c, stepNext);
+    isInMountedApp ? runMountedStep(c, stepHandler, stepNext, run) : stepHandler(c, stepNext);
 
   async function withObservers<T>(fn: () => Promise<T>, startedRun?: StepRun): Promise<T> {
     const closeCallbacks = activeObservers.map((observer) => observer.open(startedRun));
@@ -63,28 +65,30 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
     // If the next step throws, the `next` call stays pending until `onError` has handled the error.
     const result = await runWithIsolatedHeaders(c, callStep, () => withObservers(next)).catch(
       (error: unknown) => {
-        recordError(c, run, error);
+        recordStepError(c, run, error);
         throw error;
       },
     );
     // Ignore a mounted step's result. It's always `c.res`, which may be another step's response if that step responded
     // early.
-    const stepResult = isMounted ? undefined : result;
+    const stepResult = isInMountedApp ? undefined : result;
     if (!run.response && (stepResult || !activeObservers.some((observer) => observer.hasRespondedEarly())))
-      recordEnd(c, run, stepResult, errorBefore);
+      recordStepEnd(c, run, stepResult, errorBeforeStep);
     return result;
   }, run);
 }
 
 function describeStep(c: Context): Step {
-  const [current, ...laterEntries] = matchedEntries(c).slice(c.req.routeIndex);
-  return { isLast: !current || !laterEntries.some(([, route]) => coversRoute(current[1], route)) };
+  const [currentEntry, ...laterEntries] = matchedEntries(c).slice(c.req.routeIndex);
+  return {
+    isLastInRoute: !currentEntry || !laterEntries.some(([, route]) => coversRoute(currentEntry[1], route)),
+  };
 }
 
-/** Whether the first route matches every request that `other` does. Both match the current request. */
-function coversRoute({ method, path }: RouterRoute, other: RouterRoute): boolean {
-  if (method !== "ALL" && method !== other.method) return false;
-  if (other.path.endsWith("*") && !path.endsWith("*")) return false;
-  const otherSegments = other.path.split("/");
-  return path.split("/").every((part, i) => part === otherSegments[i] || /^(\*|:\w+)$/.test(part));
+/** Whether the first route matches every request that `otherRoute` does. Both match the current request. */
+function coversRoute({ method, path }: RouterRoute, otherRoute: RouterRoute): boolean {
+  if (method !== "ALL" && method !== otherRoute.method) return false;
+  if (otherRoute.path.endsWith("*") && !path.endsWith("*")) return false;
+  const otherSegments = otherRoute.path.split("/");
+  return path.split("/").every((segment, i) => segment === otherSegments[i] || /^(\*|:\w+)$/.test(segment));
 }

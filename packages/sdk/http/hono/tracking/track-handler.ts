@@ -4,8 +4,8 @@ import {
   isHttpException,
   isSameResponse,
   type ResponseHead,
-  recordError,
-  recordResponse,
+  recordStepError,
+  recordStepResponse,
   type StepRun,
 } from "./step-run.ts";
 import { observeDownstreamSteps } from "./steps.ts";
@@ -17,7 +17,7 @@ import { observeDownstreamSteps } from "./steps.ts";
 /** The downstream work: the handler and any middleware in between. */
 export interface HandlerTracker {
   /** Settles like `next()`. */
-  readonly returned: Promise<void>;
+  readonly nextSettled: Promise<void>;
   /** Resolves if `next()` settles while work is still running, meaning intermediate middleware responded early. */
   readonly respondedEarly: Promise<void>;
   readonly ended: Promise<HandlerOutcome>;
@@ -47,7 +47,7 @@ export interface HandlerOutcome {
 }
 
 export function trackHandler(c: Context, next: Next): HandlerTracker {
-  const ended = withResolvers<HandlerOutcome>();
+  const handlerEnded = withResolvers<HandlerOutcome>();
   const respondedEarly = withResolvers();
   /**
    * Errors that were already set or came from downstream. If `c.error` is anything else, it came from upstream
@@ -55,18 +55,18 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
    */
   const downstreamErrors = new Set<unknown>([undefined, c.error]);
   /** Counts running steps and pending `next` calls. */
-  let openCalls = 0;
+  let openCallCount = 0;
   let hasRespondedEarly = false;
   let hasRejected = false;
 
   // Until a later step starts, the current step is the innermost one. It includes any code that's combined with this
   // middleware, for example with `every()`. If no step follows, that combined code is the handler.
-  let innermost = observeDownstreamSteps(c, { open, hasRespondedEarly: () => hasRespondedEarly });
-  const firstStep = innermost;
+  let innermostStep = observeDownstreamSteps(c, { open, hasRespondedEarly: () => hasRespondedEarly });
+  const firstStep = innermostStep;
 
   function open(run?: StepRun): () => void {
-    innermost = run ?? innermost;
-    openCalls++;
+    innermostStep = run ?? innermostStep;
+    openCallCount++;
     return () => {
       if (run?.thrown) downstreamErrors.add(run.thrown.error);
       // The request has no response yet, so an error in `c.error` can't be one that replaced a response.
@@ -76,7 +76,7 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
   }
 
   /** Whether `onError` replaced this response because of an upstream timeout. */
-  function isReplaced(response: Response | undefined): boolean {
+  function isReplacedByTimeout(response: Response | undefined): boolean {
     // Also check `cause`, because Hono 5 wraps thrown values that aren't Errors.
     if (downstreamErrors.has(c.error) || downstreamErrors.has(c.error?.cause ?? c.error)) return false;
     // An unfamiliar error doesn't prove that the response was replaced, because a step may have assigned `c.error`
@@ -85,39 +85,40 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
   }
 
   function closeCall(): void {
-    openCalls--;
-    if (openCalls > 0) return;
-    const { response, failure, isLast, isLate, isCombined, thrown } = innermost;
-    ended.resolve({
+    openCallCount--;
+    if (openCallCount > 0) return;
+    const { response, failure, isLastInRoute, isLateResponse, isCombinedStep, thrown } = innermostStep;
+    handlerEnded.resolve({
       handlerResponse: response,
       handlerFailure: failure,
       error: thrown?.error,
-      isPreempted: hasRespondedEarly || isLate || isReplaced(response),
+      isPreempted: hasRespondedEarly || isLateResponse || isReplacedByTimeout(response),
       hasRejected,
-      mayStillRun: isCombined && isHttpException(thrown?.error),
-      isResponseHidden: isLast && !response && !thrown,
+      mayStillRun: isCombinedStep && isHttpException(thrown?.error),
+      isResponseHidden: isLastInRoute && !response && !thrown,
     });
   }
 
   async function callNext(): Promise<void> {
-    openCalls++;
+    openCallCount++;
     try {
       await next();
       // If no later step ran, treat `c.res` as this step's response, unless this is the route's last step. In that
       // case, the handler is combined with this middleware, and `c.res` could be another middleware's response.
-      if (innermost === firstStep && !firstStep.isLast && c.finalized) recordResponse(c, firstStep, c.res);
+      if (innermostStep === firstStep && !firstStep.isLastInRoute && c.finalized)
+        recordStepResponse(c, firstStep, c.res);
     } catch (error) {
       hasRejected = true;
-      if (innermost === firstStep) recordError(c, firstStep, error);
+      if (innermostStep === firstStep) recordStepError(c, firstStep, error);
       throw error;
     } finally {
-      hasRespondedEarly = openCalls > 1;
+      hasRespondedEarly = openCallCount > 1;
       if (hasRespondedEarly) respondedEarly.resolve();
       closeCall();
     }
   }
 
-  const returned = callNext();
-  returned.catch(() => {});
-  return { returned, respondedEarly: respondedEarly.promise, ended: ended.promise };
+  const nextSettled = callNext();
+  nextSettled.catch(() => {});
+  return { nextSettled, respondedEarly: respondedEarly.promise, ended: handlerEnded.promise };
 }

@@ -1,7 +1,7 @@
 import { taskLock } from "../../../runs/commands/keys.ts";
 import type { TableName } from "../../memory/database/database.ts";
 import { parseTaskKey } from "../../memory/jobs/task.ts";
-import { digest } from "../digest.ts";
+import { sha1Hex } from "../digest.ts";
 
 // Cloudflare bills for each row written, and counts each index entry as another row. To reduce writes, values that
 // change together share a record, and a record's address is its row ID, which needs no index.
@@ -17,7 +17,7 @@ const HASH_RANGE = 1e12;
 const SECTION_SIZE = 1e15;
 
 /** Each list operation reads only one section. */
-const SECTIONS: Readonly<Record<TableName, number>> = {
+const SECTION_BY_TABLE: Readonly<Record<TableName, number>> = {
   names: 1,
   tasks: 1,
   jobs: 2,
@@ -28,16 +28,16 @@ const SECTIONS: Readonly<Record<TableName, number>> = {
   firsts: 5,
 };
 
-export function addressOf(table: TableName, key: string): number {
+export function recordAddressOf(table: TableName, key: string): number {
   // Store a `once` task in the same record as its lock. The task changes when the lock is acquired and released, so one
   // write covers both.
-  const name = table === "tasks" ? taskLock(parseTaskKey(key)) : key;
-  const hash = Number.parseInt(digest(name).slice(0, 12), 16) % HASH_RANGE;
-  return sectionOf(table).start + hash * MAX_ROWS_PER_RECORD;
+  const recordName = table === "tasks" ? taskLock(parseTaskKey(key)) : key;
+  const hash = Number.parseInt(sha1Hex(recordName).slice(0, 12), 16) % HASH_RANGE;
+  return addressRangeOf(table).start + hash * MAX_ROWS_PER_RECORD;
 }
 
 /** `end` is exclusive. */
-export function sectionOf(table: TableName): { readonly start: number; readonly end: number } {
-  const start = SECTIONS[table] * SECTION_SIZE;
+export function addressRangeOf(table: TableName): { readonly start: number; readonly end: number } {
+  const start = SECTION_BY_TABLE[table] * SECTION_SIZE;
   return { start, end: start + SECTION_SIZE };
 }

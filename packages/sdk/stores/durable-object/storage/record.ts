@@ -3,7 +3,7 @@ import { HOUR_MS } from "../../../runs/validate.ts";
 import type { TableName } from "../../memory/database/database.ts";
 import type { ExpiringValue } from "../../memory/database/table.ts";
 import { type Lock, withComputedExpiry } from "../../memory/lock/lock.ts";
-import { decode, encode } from "../json.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "../json.ts";
 import type { Storage } from "../platform.ts";
 import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./rows.ts";
 
@@ -13,7 +13,7 @@ import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./ro
  */
 const FENCE_RETENTION_MS = HOUR_MS;
 
-export interface Entry {
+export interface RecordEntry {
   readonly table: TableName;
   readonly key: string;
   readonly value: ExpiringValue;
@@ -22,26 +22,28 @@ export interface Entry {
 interface RecordContents {
   /** The highest fencing token of this record's locks, including deleted ones. */
   fence: number;
-  entries: Entry[];
+  entries: RecordEntry[];
 }
 
 /** One command's working copy of the values at an address. */
-export class OpenRecord {
+export class WorkingRecord {
   readonly #storage: Storage;
   readonly #address: number;
   readonly #now: number;
-  readonly #stored: StoredRecord | undefined;
+  readonly #storedRecord: StoredRecord | undefined;
   readonly #contents: RecordContents;
 
-  /** @throws HoldfastError `refused`, naming `subject`, if a newer version wrote the record. */
-  constructor(storage: Storage, address: number, now: number, subject: string) {
-    const stored = readRecord(storage, address);
-    if (stored && stored.version > FORMAT_VERSION) throw newerVersionError(subject);
-    const { fence, entries } = stored ? (decode(stored.text) as RecordContents) : emptyContents();
+  /** @throws HoldfastError `refused`, naming `errorSubject`, if a newer version wrote the record. */
+  constructor(storage: Storage, address: number, now: number, errorSubject: string) {
+    const storedRecord = readRecord(storage, address);
+    if (storedRecord && storedRecord.version > FORMAT_VERSION) throw newerVersionError(errorSubject);
+    const { fence, entries } = storedRecord
+      ? (decodeTaggedJson(storedRecord.text) as RecordContents)
+      : emptyContents();
     this.#storage = storage;
     this.#address = address;
     this.#now = now;
-    this.#stored = stored;
+    this.#storedRecord = storedRecord;
     this.#contents = {
       fence,
       entries: entries.map((entry) =>
@@ -54,7 +56,7 @@ export class OpenRecord {
     return this.#contents.fence;
   }
 
-  entries(): Entry[] {
+  entries(): RecordEntry[] {
     return this.#contents.entries.filter(({ value }) => value.keptUntil >= this.#now);
   }
 
@@ -75,7 +77,8 @@ export class OpenRecord {
    * place.
    */
   save(): boolean {
-    if (encode(this.#contents) === (this.#stored?.text ?? encode(emptyContents()))) return false;
+    if (encodeTaggedJson(this.#contents) === (this.#storedRecord?.text ?? encodeTaggedJson(emptyContents())))
+      return false;
     const entries = this.entries();
     const fence = Math.max(this.fence, ...entries.filter(isLock).map(({ value }) => value.fence));
     const fenceExpiresAt = Math.floor(fence / 1000) + FENCE_RETENTION_MS;
@@ -83,9 +86,9 @@ export class OpenRecord {
     writeRecord(
       this.#storage,
       this.#address,
-      encode({ fence, entries }),
+      encodeTaggedJson({ fence, entries }),
       keptUntil,
-      this.#stored?.parts ?? 0,
+      this.#storedRecord?.parts ?? 0,
     );
     return true;
   }
@@ -95,6 +98,6 @@ function emptyContents(): RecordContents {
   return { fence: 0, entries: [] };
 }
 
-function isLock(entry: Entry): entry is Entry & { readonly value: Lock } {
+function isLock(entry: RecordEntry): entry is RecordEntry & { readonly value: Lock } {
   return entry.table === "names" && "holders" in entry.value;
 }

@@ -1,5 +1,5 @@
 import type { Storage } from "../platform.ts";
-import { MAX_ROWS_PER_RECORD, sectionOf } from "./addresses.ts";
+import { addressRangeOf, MAX_ROWS_PER_RECORD } from "./addresses.ts";
 
 // An object's only SQL table. Each record is a string at an address, split across rows as needed.
 
@@ -27,7 +27,7 @@ const CREATE_TABLE =
  * Creates the table on demand. It's missing in a new object and after `storage.deleteAll()`, which doesn't restart the
  * instance.
  */
-function query<Row>({ sql }: Storage, statement: string, ...values: (string | number | null)[]): Row[] {
+function runQuery<Row>({ sql }: Storage, statement: string, ...values: (string | number | null)[]): Row[] {
   try {
     return sql.exec<Row>(statement, ...values).toArray();
   } catch (error) {
@@ -38,14 +38,16 @@ function query<Row>({ sql }: Storage, statement: string, ...values: (string | nu
 }
 
 export function readRecord(storage: Storage, address: number): StoredRecord | undefined {
-  const rows = query<{ version: number; text: string }>(
+  const rows = runQuery<{ version: number; text: string }>(
     storage,
     "SELECT version, text FROM holdfast WHERE id >= ? AND id < ? ORDER BY id",
     address,
     address + MAX_ROWS_PER_RECORD,
   );
-  const [first] = rows;
-  return first && { version: first.version, text: rows.map(({ text }) => text).join(""), parts: rows.length };
+  const [firstRow] = rows;
+  return (
+    firstRow && { version: firstRow.version, text: rows.map(({ text }) => text).join(""), parts: rows.length }
+  );
 }
 
 export function writeRecord(
@@ -55,10 +57,10 @@ export function writeRecord(
   keptUntil: number,
   oldPartCount: number,
 ): void {
-  const parts = splitIntoParts(text);
+  const textParts = splitIntoParts(text);
   const expiresAt = Number.isFinite(keptUntil) ? keptUntil : null;
-  for (const [index, part] of parts.entries())
-    query(
+  for (const [index, part] of textParts.entries())
+    runQuery(
       storage,
       "REPLACE INTO holdfast VALUES (?, ?, ?, ?)",
       address + index,
@@ -66,7 +68,7 @@ export function writeRecord(
       expiresAt,
       part,
     );
-  if (oldPartCount > parts.length) deleteRecord(storage, address, parts.length);
+  if (oldPartCount > textParts.length) deleteRecord(storage, address, textParts.length);
 }
 
 /**
@@ -83,7 +85,7 @@ export function writeRecord(
  * In a pattern, `[[]` matches `[`.
  */
 function finishedTaskCondition(): string {
-  const { start, end } = sectionOf("tasks");
+  const { start, end } = addressRangeOf("tasks");
   return `id >= ${start} AND id < ${end} AND octet_length(text) < ${MAX_PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
     AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
 }
@@ -97,17 +99,17 @@ const MAX_PAGE_ROWS = 20_000;
  */
 export function listAddresses(
   storage: Storage,
-  start: number,
-  end: number,
-  count: number,
+  startAddress: number,
+  endAddress: number,
+  pageSize: number,
 ): { readonly addresses: readonly number[]; readonly next: number | undefined } {
   const addresses: number[] = [];
-  let next = start;
-  for (let rowsRead = 0; addresses.length < count && rowsRead < MAX_PAGE_ROWS; rowsRead += count) {
-    const rows = readIds(storage, next, end, count);
-    addresses.push(...(JSON.parse(rows.listed) as number[]));
-    if (rows.count < count) return { addresses, next: undefined };
-    next = rows.last - (rows.last % MAX_ROWS_PER_RECORD) + MAX_ROWS_PER_RECORD;
+  let next = startAddress;
+  for (let rowsRead = 0; addresses.length < pageSize && rowsRead < MAX_PAGE_ROWS; rowsRead += pageSize) {
+    const idSummary = summarizeRowIds(storage, next, endAddress, pageSize);
+    addresses.push(...(JSON.parse(idSummary.listed) as number[]));
+    if (idSummary.count < pageSize) return { addresses, next: undefined };
+    next = idSummary.last - (idSummary.last % MAX_ROWS_PER_RECORD) + MAX_ROWS_PER_RECORD;
   }
   return { addresses, next };
 }
@@ -116,33 +118,33 @@ export function listAddresses(
  * Summarizes the first `count` rows in a single result row, because passing a row to JavaScript is slower than reading
  * it in SQLite.
  */
-function readIds(storage: Storage, start: number, end: number, count: number) {
-  type Summary = { count: number; last: number; listed: string };
-  const [summary] = query<Summary>(
+function summarizeRowIds(storage: Storage, startAddress: number, endAddress: number, count: number) {
+  type RowIdSummary = { count: number; last: number; listed: string };
+  const [summary] = runQuery<RowIdSummary>(
     storage,
     `SELECT count(*) AS count, max(id) AS last, json_group_array(id) FILTER (WHERE is_listed) AS listed FROM (
       SELECT id, id % ${MAX_ROWS_PER_RECORD} = 0 AND NOT (${finishedTaskCondition()}) AS is_listed
       FROM holdfast WHERE id >= ? AND id < ? ORDER BY id LIMIT ?)`,
-    start,
-    end,
+    startAddress,
+    endAddress,
     count,
   );
-  return summary as Summary;
+  return summary as RowIdSummary;
 }
 
 /** `keptUntil` is `null` for records that never expire. */
-export function listExpiries(storage: Storage, start: number, count: number) {
-  return query<{ address: number; keptUntil: number | null }>(
+export function listExpiries(storage: Storage, startAddress: number, count: number) {
+  return runQuery<{ address: number; keptUntil: number | null }>(
     storage,
     "SELECT id AS address, kept_until AS keptUntil FROM holdfast WHERE id >= ? AND id % ? = 0 ORDER BY id LIMIT ?",
-    start,
+    startAddress,
     MAX_ROWS_PER_RECORD,
     count,
   );
 }
 
 export function deleteRecord(storage: Storage, address: number, keptPartCount = 0): void {
-  query(
+  runQuery(
     storage,
     "DELETE FROM holdfast WHERE id >= ? AND id < ?",
     address + keptPartCount,

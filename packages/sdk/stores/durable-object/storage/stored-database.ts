@@ -2,8 +2,8 @@ import { ignoreUnreadable } from "../../../core/commands/lock-scripts.ts";
 import type { CommandContext, Database, TableName } from "../../memory/database/database.ts";
 import type { ExpiringValue, KeyPage, Table } from "../../memory/database/table.ts";
 import type { Storage } from "../platform.ts";
-import { addressOf, sectionOf } from "./addresses.ts";
-import { OpenRecord } from "./record.ts";
+import { addressRangeOf, recordAddressOf } from "./addresses.ts";
+import { WorkingRecord } from "./record.ts";
 import { listAddresses } from "./rows.ts";
 
 /**
@@ -13,7 +13,7 @@ import { listAddresses } from "./rows.ts";
 export class StoredDatabase implements Database {
   readonly channels: Database["channels"];
   readonly #storage: Storage;
-  readonly #records = new Map<number, OpenRecord>();
+  readonly #recordsByAddress = new Map<number, WorkingRecord>();
 
   constructor(storage: Storage, channels: Database["channels"]) {
     this.#storage = storage;
@@ -22,9 +22,9 @@ export class StoredDatabase implements Database {
 
   table(context: CommandContext, name: TableName): Table<ExpiringValue> {
     return {
-      get: (key) => this.#open(context, name, key).get(name, key),
-      set: (key, value) => this.#open(context, name, key).set(name, key, value),
-      delete: (key) => this.#open(context, name, key).set(name, key, undefined),
+      get: (key) => this.#openRecord(context, name, key).get(name, key),
+      set: (key, value) => this.#openRecord(context, name, key).set(name, key, value),
+      delete: (key) => this.#openRecord(context, name, key).set(name, key, undefined),
       scan: (cursor, count) => this.#scan(context, name, cursor, count),
     };
   }
@@ -33,25 +33,26 @@ export class StoredDatabase implements Database {
   keepFence(): void {}
 
   lastFence(context: CommandContext, name: string): number {
-    return this.#open(context, "names", name).fence;
+    return this.#openRecord(context, "names", name).fence;
   }
 
   /** Writes all changes atomically. Returns whether there were any. */
   save(): boolean {
-    const records = [...this.#records.values()];
+    const records = [...this.#recordsByAddress.values()];
     return this.#storage.transactionSync(() => records.map((record) => record.save()).includes(true));
   }
 
-  #open({ now }: CommandContext, table: TableName, key: string): OpenRecord {
-    const address = addressOf(table, key);
+  #openRecord({ now }: CommandContext, table: TableName, key: string): WorkingRecord {
+    const address = recordAddressOf(table, key);
     const record =
-      this.#records.get(address) ?? new OpenRecord(this.#storage, address, now, JSON.stringify(key));
-    this.#records.set(address, record);
+      this.#recordsByAddress.get(address) ??
+      new WorkingRecord(this.#storage, address, now, JSON.stringify(key));
+    this.#recordsByAddress.set(address, record);
     return record;
   }
 
   #scan({ now }: CommandContext, table: TableName, cursor: string, count: number): KeyPage {
-    const { start, end } = sectionOf(table);
+    const { start, end } = addressRangeOf(table);
     const { addresses, next } = listAddresses(
       this.#storage,
       Math.max(start, Number(cursor) || 0),
@@ -61,7 +62,7 @@ export class StoredDatabase implements Database {
     const keys = addresses.flatMap((address) => {
       try {
         // Don't cache these records: a page of large results wouldn't fit in memory.
-        const entries = new OpenRecord(this.#storage, address, now, "a record").entries();
+        const entries = new WorkingRecord(this.#storage, address, now, "a record").entries();
         return entries.filter((entry) => entry.table === table).map(({ key }) => key);
       } catch (error) {
         return ignoreUnreadable(error) ?? [];

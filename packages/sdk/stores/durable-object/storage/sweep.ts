@@ -13,31 +13,33 @@ import { deleteRecord, listExpiries } from "./rows.ts";
  * The minimum time between sweeps. A sweep reads each row once, so at four sweeps a day, the free plan's read quota
  * covers a million rows.
  */
-const MIN_INTERVAL_MS = 6 * HOUR_MS;
+const MIN_SWEEP_INTERVAL_MS = 6 * HOUR_MS;
 /** The maximum time between sweeps. Rows written after a sweep may expire long before any row that the sweep saw. */
-const MAX_INTERVAL_MS = DAY_MS;
+const MAX_SWEEP_INTERVAL_MS = DAY_MS;
 /** Commands are blocked while a batch is swept. */
 const BATCH_SIZE = 1000;
 
 /** Call after a write. */
 export async function ensureSweepScheduled(storage: Storage, now: number): Promise<void> {
-  if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_INTERVAL_MS);
+  if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_SWEEP_INTERVAL_MS);
 }
 
-export async function sweep(storage: Storage, now: number): Promise<void> {
-  let firstExpiry = Number.POSITIVE_INFINITY;
-  for (let start = 0, hasMore = true; hasMore; ) {
-    const records = listExpiries(storage, start, BATCH_SIZE);
+export async function sweepExpiredRecords(storage: Storage, now: number): Promise<void> {
+  let earliestExpiry = Number.POSITIVE_INFINITY;
+  for (let nextAddress = 0, hasMoreRecords = true; hasMoreRecords; ) {
+    const records = listExpiries(storage, nextAddress, BATCH_SIZE);
     for (const { address, keptUntil } of records) {
       if (keptUntil !== null && keptUntil < now) deleteRecord(storage, address);
-      else firstExpiry = Math.min(firstExpiry, keptUntil ?? firstExpiry);
-      start = address + MAX_ROWS_PER_RECORD;
+      else earliestExpiry = Math.min(earliestExpiry, keptUntil ?? earliestExpiry);
+      nextAddress = address + MAX_ROWS_PER_RECORD;
     }
-    hasMore = records.length === BATCH_SIZE;
+    hasMoreRecords = records.length === BATCH_SIZE;
     // Let commands run between batches. While the alarm handler is running, `getAlarm()` reports no alarm, so any
     // command that writes in the meantime will schedule the next sweep.
     await storage.sync();
   }
-  if (Number.isFinite(firstExpiry))
-    await storage.setAlarm(Math.min(Math.max(firstExpiry + 1, now + MIN_INTERVAL_MS), now + MAX_INTERVAL_MS));
+  if (Number.isFinite(earliestExpiry))
+    await storage.setAlarm(
+      Math.min(Math.max(earliestExpiry + 1, now + MIN_SWEEP_INTERVAL_MS), now + MAX_SWEEP_INTERVAL_MS),
+    );
 }

@@ -9,22 +9,22 @@ import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { CommandCall } from "../commands.ts";
 import { combinedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
 import { lockCommands } from "./lock-commands.ts";
-import { type CallScript, createSender } from "./send.ts";
+import { type CommandCallScript, createSender } from "./send.ts";
 
 /**
- * A store that turns each command into a `CommandCall`, which `deliver` executes locally or remotely.
+ * A store that turns each command into a `CommandCall`, which `deliverCall` executes locally or remotely.
  *
  * @param factoryName - The factory function's name, for error messages.
  */
 export function createCommandStore(
   factoryName: string,
-  deliver: (call: CommandCall, options: RunOptions) => Promise<unknown>,
+  deliverCall: (call: CommandCall, options: RunOptions) => Promise<unknown>,
 ): Store {
   const store: CommandStore & GuardStore & CronStore & CombinedJobStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
-      const { call } = script as Partial<CallScript>;
+      const { call } = script as Partial<CommandCallScript>;
       return call
-        ? (deliver(call, options) as Promise<Reply>)
+        ? (deliverCall(call, options) as Promise<Reply>)
         : Promise.reject(luaUnsupportedError(factoryName, script.name));
     },
     scan(cursor, pattern, count, options = {}) {

@@ -4,8 +4,8 @@ import type { OnceCommands } from "../../../once/commands/once-commands.ts";
 import type { CombinedJobCommands } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
-import type { ReadResult, RunningAttempt } from "../jobs/running-attempt.ts";
-import { RETENTION_MS } from "../lock/lock.ts";
+import type { ReadWithAttempts, RunningAttempt } from "../jobs/running-attempt.ts";
+import { LOCK_RETENTION_MS } from "../lock/lock.ts";
 import { createSender } from "./send.ts";
 
 /** Pass `locks` if the runs' locks are in another store. */
@@ -20,18 +20,18 @@ export function cronCommands(
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
     // A store remembers a lock for a minute after it was last held. If the attempt started within the last minute and
     // this store doesn't know its lock, the lock may be in another store. Don't treat that lease as lost.
-    if (kind === "unused" && ageMs <= RETENTION_MS) return false;
+    if (kind === "unused" && ageMs <= LOCK_RETENTION_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }
 
-  async function read<T>(
+  async function readWithLeaseCheck<T>(
     options: RunOptions,
-    request: (lost: string[]) => Promise<ReadResult<T>>,
+    sendRead: (knownLostIds: string[]) => Promise<ReadWithAttempts<T>>,
   ): Promise<T> {
-    const { answer: reply, running } = await request([]);
-    const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
-    const lost = running.filter((_, i) => isLost[i]).map(({ id }) => id);
-    return lost.length === 0 ? reply : (await request(lost)).answer;
+    const { answer: reply, running } = await sendRead([]);
+    const isLeaseLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
+    const lostAttemptIds = running.filter((_, i) => isLeaseLost[i]).map(({ id }) => id);
+    return lostAttemptIds.length === 0 ? reply : (await sendRead(lostAttemptIds)).answer;
   }
 
   return {
@@ -40,12 +40,15 @@ export function cronCommands(
     forget: (request, options) => send("forget", [request], options),
     removeJob: ({ job }, options) => send("remove-job", [job], options),
     reopen: ({ force, ...task }, options) =>
-      read(options, (lost) => send("reopen", [task, force, lost], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) => send("reopen", [task, force, lostAttemptIds], options)),
     look: ({ tasks, results, details }, options) =>
-      read(options, (lost) => send("look", [tasks, results, lost, details], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) =>
+        send("look", [tasks, results, lostAttemptIds, details], options),
+      ),
     history: ({ job, limit }, options) =>
-      read(options, (lost) => send("history", [job, limit, lost], options)),
-    jobs: (query, options) => read(options, (lost) => send("jobs", [query, lost], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) => send("history", [job, limit, lostAttemptIds], options)),
+    jobs: (query, options) =>
+      readWithLeaseCheck(options, (lostAttemptIds) => send("jobs", [query, lostAttemptIds], options)),
     subscribe: subscribeTo(store, namespace),
   };
 }

@@ -4,12 +4,15 @@ import { withEvents } from "../../../core/commands/script-caller.ts";
 import { checkValueKey } from "../../../core/commands/value-commands.ts";
 import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { createSender, type Send } from "./send.ts";
+import { createSender, type SendCommand } from "./send.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   const send = createSender(store, namespace);
 
-  function senderWithEvents(operation: Verb, locks: readonly (string | { readonly name: string })[]): Send {
+  function senderWithEvents(
+    operation: Verb,
+    locks: readonly (string | { readonly name: string })[],
+  ): SendCommand {
     const names = locks.map((lock) => (typeof lock === "string" ? lock : lock.name));
     return (command, args, options) => send(command, args, withEvents(options, emit, names, operation));
   }
@@ -27,10 +30,10 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       senderWithEvents("release", targets)("cancel", [targets, claim], options),
     convert: (name, claim, fence, mode, weight, options) =>
       senderWithEvents("extend", [name])("convert", [name, claim, { fence, mode, weight }], options),
-    resize: (target, call, options) =>
-      senderWithEvents("extend", [target])("resize", [target, call], options),
-    forceRelease: (name, call, options, leaseFilter) =>
-      senderWithEvents("release", [name])("force-release", [name, call, leaseFilter], options),
+    resize: (target, callId, options) =>
+      senderWithEvents("extend", [target])("resize", [target, callId], options),
+    forceRelease: (name, callId, options, leaseFilter) =>
+      senderWithEvents("release", [name])("force-release", [name, callId, leaseFilter], options),
     inspect: (name, limit, options) => senderWithEvents("inspect", [name])("inspect", [name, limit], options),
     inspectAll: (names, limit, options) =>
       senderWithEvents("inspect", names)("inspect-all", [names, limit], options),

@@ -5,24 +5,24 @@ import type { CommandContext } from "../database/database.ts";
 // Every command is sent through the store's `run` method, as a script object that holds a `CommandCall` instead of Lua. As
 // with any other store, a wrapper (`{ ...store, run }`) can then count, delay, duplicate, or fail requests.
 
-export interface CallScript extends Script {
+export interface CommandCallScript extends Script {
   readonly call: CommandCall;
 }
 
-type Arguments<Command> = Command extends (context: CommandContext, ...args: infer Args) => unknown
+type CommandArguments<Command> = Command extends (context: CommandContext, ...args: infer Args) => unknown
   ? Args
   : never;
 
-export type Send = <Name extends keyof Commands>(
+export type SendCommand = <Name extends keyof Commands>(
   command: Name,
-  args: Arguments<Commands[Name]>,
+  args: CommandArguments<Commands[Name]>,
   options: RunOptions,
 ) => Promise<ReturnType<Commands[Name]>>;
 
-export function createSender(store: Pick<Store, "run">, namespace: string): Send {
+export function createSender(store: Pick<Store, "run">, namespace: string): SendCommand {
   return async (command, args, options) => {
     const call = { namespace, command, args };
-    const script: CallScript = { name: command, source: "", digest: "", keyLockingDigest: "", call };
+    const script: CommandCallScript = { name: command, source: "", digest: "", keyLockingDigest: "", call };
     return (await store.run(script, [], [], options)) as ReturnType<Commands[typeof command]>;
   };
 }

@@ -37,21 +37,24 @@ export function createDatabase(): MemoryDatabase {
    * For each name, the most recently created lock, plus the highest fencing token of any earlier lock with that name.
    * The earlier token is kept because the new lock may never be acquired, and so may never issue a higher one.
    */
-  const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
+  const lastFencesByName = new Map<
+    string,
+    { readonly lock: { readonly fence: number }; readonly earlier: number }
+  >();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {
-    const entry = fences.get(`${namespace} ${name}`);
+    const entry = lastFencesByName.get(`${namespace} ${name}`);
     return entry ? Math.max(entry.lock.fence, entry.earlier) : 0;
   };
   return {
     tables,
     channels: createChannels(),
     table({ namespace, now }, name) {
-      const values = tables.get(`${namespace} ${name}`) ?? new Map();
-      tables.set(`${namespace} ${name}`, values);
-      return new MapTable(values, now);
+      const tableValues = tables.get(`${namespace} ${name}`) ?? new Map();
+      tables.set(`${namespace} ${name}`, tableValues);
+      return new MapTable(tableValues, now);
     },
     keepFence(context, name, lock) {
-      fences.set(`${context.namespace} ${name}`, { lock, earlier: lastFence(context, name) });
+      lastFencesByName.set(`${context.namespace} ${name}`, { lock, earlier: lastFence(context, name) });
     },
     lastFence,
   };

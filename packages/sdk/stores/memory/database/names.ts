@@ -12,7 +12,7 @@ export function namesTable(context: CommandContext): Table<NameRecord> {
   return openTable(context, "names");
 }
 
-export function kindMismatch(name: string, { kind, capacity }: NameRecord): HoldfastError {
+export function kindMismatchError(name: string, { kind, capacity }: NameRecord): HoldfastError {
   return new HoldfastError(
     "kind-mismatch",
     `${JSON.stringify(name)} is in use as a ${kind} of capacity ${capacity}; choose another name or namespace.`,

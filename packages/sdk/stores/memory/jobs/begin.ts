@@ -34,12 +34,12 @@ import {
  * Starts an attempt under the task's lock, or reports why it can't. A request without a lease (`fence` is 0) never
  * starts one, and only gets the reason.
  */
-export function begin(step: CommandContext, request: StoreBeginRequest): BeginReply {
-  const { now } = step;
-  const existingTask = findTask(step, request.task);
+export function begin(context: CommandContext, request: StoreBeginRequest): BeginReply {
+  const { now } = context;
+  const existingTask = findTask(context, request.task);
   const task = existingTask ?? newTask(request.task);
-  const job = "job" in request.task ? jobsTable(step).get(request.task.job) : undefined;
-  const delivery = { step, ask: request, task, job };
+  const job = "job" in request.task ? jobsTable(context).get(request.task.job) : undefined;
+  const delivery = { step: context, ask: request, task, job };
 
   if (hasFingerprintConflict(task, request.fingerprint)) return { state: "mismatch", now };
   if (task.state === "succeeded") return rejectAsSucceeded(delivery);
@@ -51,59 +51,59 @@ export function begin(step: CommandContext, request: StoreBeginRequest): BeginRe
 
   if (task.state === "running") {
     // This request has a newer lease, so the attempt recorded as running must have lost its own.
-    endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
+    endRun(context, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
     Object.assign(task, { state: "abandoned", endedAt: now, error: null });
   }
   if (isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
   if (job?.start && isReservedForOtherOccurrence(delivery, job.start))
     return rejectAsTooSoon(delivery, job.start, request.ends.busy);
-  start(delivery);
+  startNewAttempt(delivery);
   return recordRunAndReply(delivery);
 }
 
-function replyWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
-  const { step, ask: request, task, job } = delivery;
-  const { now } = step;
+function replyWithoutLease(delivery: Delivery, isNewTask: boolean): BeginReply {
+  const { step: context, ask: request, task, job } = delivery;
+  const { now } = context;
   if (request.held) return rejectAsRunning(delivery, now + request.lockAtMostForMs);
   if (task.state !== "running" && isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
 
   // New occurrences that arrive within lockAtLeastForMs of each other are treated as one scheduler tick delivered with
   // different IDs. Only the first may queue for the lock.
-  if ("job" in request.task && isNew && request.lockAtLeastForMs > 0) {
+  if ("job" in request.task && isNewTask && request.lockAtLeastForMs > 0) {
     if (job?.arrival && isReservedForOtherOccurrence(delivery, job.arrival))
       return rejectAsTooSoon(delivery, job.arrival, true);
-    const arrival = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
+    const arrivalReservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
     if ((job?.arrival?.until ?? 0) <= now)
-      retainJob(step, request.task.job, runningRetentionMs(request)).arrival = arrival;
+      retainJob(context, request.task.job, runningRetentionMs(request)).arrival = arrivalReservation;
   }
   return rejectAsBusy(delivery);
 }
 
-function start({ step, ask: request, task, job }: Delivery): void {
-  const { now } = step;
+function startNewAttempt({ step: context, ask: request, task, job }: Delivery): void {
+  const { now } = context;
   startAttempt(task, request, now);
   if (task.previousAt === undefined) task.previousAt = findPreviousScheduledTime(job, request);
-  saveTask(step, task, runningRetentionMs(request));
+  saveTask(context, task, runningRetentionMs(request));
   // A `once` key keeps the previous attempt's error, because calls that waited for that attempt still need it.
   if ("once" in request.task) return;
 
   task.error = null;
-  task.countsFor = clampScheduledTime(step, request) ?? now;
+  task.countsFor = clampScheduledTime(context, request) ?? now;
   task.longestKeepMs = Math.max(task.longestKeepMs, request.keepForMs);
   const reservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
   if (reservation.until > Math.max(job?.start?.until ?? 0, now))
-    retainJob(step, request.task.job, runningRetentionMs(request)).start = reservation;
+    retainJob(context, request.task.job, runningRetentionMs(request)).start = reservation;
 }
 
-function recordRunAndReply({ step, ask: request, task }: Delivery): BeginReply {
-  const { now } = step;
+function recordRunAndReply({ step: context, ask: request, task }: Delivery): BeginReply {
+  const { now } = context;
   const { attempts: attempt, previousAt = null } = task;
   if ("job" in request.task) {
     const keepMs = Math.max(runningRetentionMs(request), request.listedMs ?? legacyListRetentionMs(request));
     const startedAt = task.startedAt ?? now;
-    recordStart(step, request.task.job, request, startedAt, keepMs);
+    recordStart(context, request.task.job, request, startedAt, keepMs);
     addRun(
-      step,
+      context,
       request,
       { id: runId(request), state: "running", attempt, fence: request.fence, startedAt, endedAt: null },
       keepMs,
@@ -113,10 +113,10 @@ function recordRunAndReply({ step, ask: request, task }: Delivery): BeginReply {
 }
 
 /** A later lease on the same lock proves an attempt ended. Otherwise, assume it's running until its deadline. */
-function mayStillBeRunning({ step, ask: request, task, job }: Delivery): boolean {
+function mayStillBeRunning({ step: context, ask: request, task, job }: Delivery): boolean {
   if (task.state !== "running" || (request.fence > 0 && request.lock === task.lock)) return false;
   if (task.lock === "job" && (job?.fence ?? 0) > task.latest.fence) return false;
-  return step.now < task.deadline;
+  return context.now < task.deadline;
 }
 
 function isOutOfAttempts({ ask: request, task }: Delivery): boolean {
@@ -124,8 +124,8 @@ function isOutOfAttempts({ ask: request, task }: Delivery): boolean {
 }
 
 function isReservedForOtherOccurrence(
-  { step, ask: request }: Delivery,
+  { step: context, ask: request }: Delivery,
   { occurrence, until }: Reservation,
 ): boolean {
-  return "job" in request.task && until > step.now && occurrence !== request.task.occurrence;
+  return "job" in request.task && until > context.now && occurrence !== request.task.occurrence;
 }

@@ -1,15 +1,15 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { AcquireReplyWithWork } from "../../../core/commands/piggyback.ts";
+import type { PiggybackAcquireReply } from "../../../core/commands/piggyback.ts";
 import type { Claim } from "../../../core/commands/target.ts";
-import type { FinishedWithRelease } from "../../../runs/commands/combined-commands.ts";
-import type { ArrivalRequest, JobCall } from "../../../runs/commands/combined-job-commands.ts";
+import type { FinishAndReleaseReply } from "../../../runs/commands/combined-commands.ts";
+import type { DeliveryStartRequest, JobCall } from "../../../runs/commands/combined-job-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
 import { release } from "../lock/leases.ts";
 import type { LockRequest } from "../lock/lock.ts";
 import { begin } from "./begin.ts";
-import { finish, withdraw } from "./finish.ts";
+import { finish, withdrawAttempt } from "./finish.ts";
 import {
   findTask,
   hasFingerprintConflict,
@@ -26,11 +26,11 @@ const MAX_TRACKED_CALLS = 16;
 
 export function acquireAndBeginJob(
   context: CommandContext,
-  { wouldQueue, ...delivery }: ArrivalRequest,
-  request: LockRequest,
+  { wouldQueue, ...delivery }: DeliveryStartRequest,
+  lockRequest: LockRequest,
   mode: AcquireMode,
   maxWaiters: number,
-): AcquireReplyWithWork<BeginReply> {
+): PiggybackAcquireReply<BeginReply> {
   const existingTask = findTask(context, delivery.task);
   if (
     existingTask &&
@@ -41,25 +41,30 @@ export function acquireAndBeginJob(
 
   const beginRequest = { ...delivery, fence: 0, round: 1, held: false };
   const lockAtLeastForMs = wouldQueue ? beginRequest.lockAtLeastForMs : 0;
-  const reply = begin(context, { ...beginRequest, ends: { running: false, busy: false }, lockAtLeastForMs });
-  if (reply.state !== "running" && reply.state !== "busy") return { lock: "skipped", work: reply };
+  const precheckReply = begin(context, {
+    ...beginRequest,
+    ends: { running: false, busy: false },
+    lockAtLeastForMs,
+  });
+  if (precheckReply.state !== "running" && precheckReply.state !== "busy")
+    return { lock: "skipped", work: precheckReply };
 
-  const lock = acquire(context, request, mode, maxWaiters);
-  if (lock.status !== "granted") return { lock, work: reply };
-  const work = begin(context, { ...beginRequest, fence: lock.fence });
+  const lock = acquire(context, lockRequest, mode, maxWaiters);
+  if (lock.status !== "granted") return { lock, work: precheckReply };
+  const beginReply = begin(context, { ...beginRequest, fence: lock.fence });
   const task = findTask(context, beginRequest.task);
-  if (task && work.state === "began") {
+  if (task && beginReply.state === "began") {
     task.begunBy = beginRequest.id;
     recordCall(task, beginRequest);
   }
-  return { lock, work };
+  return { lock, work: beginReply };
 }
 
 export function finishAndReleaseJob(
   context: CommandContext,
   request: FinishAsk,
   lease: Claim & { readonly name: string },
-): FinishedWithRelease {
+): FinishAndReleaseReply {
   const { state } = finish(context, request);
   return { wasHeld: release(context, lease.name, lease), work: state };
 }
@@ -71,7 +76,7 @@ export function finishAndReleaseJob(
 export function withdrawJobStart(context: CommandContext, call: JobCall): void {
   const task = findTask(context, call.task) ?? newTask(call.task);
   if (isRunningForCall(task, call)) {
-    withdraw(context, task, { ...call, ...task.latest });
+    withdrawAttempt(context, task, { ...call, ...task.latest });
   } else if (task.state !== "succeeded" && !hasCallEnded(task, call)) {
     recordCall(task, call);
     retainTask(context, task, runningRetentionMs(call));

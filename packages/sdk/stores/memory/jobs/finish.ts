@@ -20,15 +20,15 @@ import {
 export function finish(context: CommandContext, request: FinishAsk): FinishReply {
   const { now } = context;
   const task = findTask(context, request.task) ?? newTask(request.task);
-  const status = classifyOutcome(task, request);
-  if (status === "stale") return { state: "stale", now };
-  if (status === "ignored") return { state: "recorded", now };
+  const outcomeStatus = classifyOutcome(task, request);
+  if (outcomeStatus === "stale") return { state: "stale", now };
+  if (outcomeStatus === "ignored") return { state: "recorded", now };
   if (request.state === "withdrawn") {
-    withdraw(context, task, request);
+    withdrawAttempt(context, task, request);
     return { state: "recorded", now };
   }
   const outcome = { ...request, state: request.state };
-  if (status === "new") {
+  if (outcomeStatus === "new") {
     const attemptsBefore = task.attempts - Number(compareAttempts(request, task.latest) === 0);
     recordOutcome(context, task, outcome, now);
     // A rejection (a failure with `remembered` set to false) doesn't count as an attempt.
@@ -37,7 +37,7 @@ export function finish(context: CommandContext, request: FinishAsk): FinishReply
   }
   const endedAt = task.endedAt ?? now;
   const run = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
-  if (status === "new" || isOutcomeMissingFromJob(context, run)) recordOutcomeInJob(context, run);
+  if (outcomeStatus === "new" || isOutcomeMissingFromJob(context, run)) recordOutcomeInJob(context, run);
   notifyWaiters(context, request.task);
   return { state: "recorded", now: endedAt };
 }
@@ -46,19 +46,20 @@ export function classifyOutcome(
   task: TaskState,
   outcome: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
-  const order = compareAttempts(outcome, task.latest);
+  const attemptOrder = compareAttempts(outcome, task.latest);
   // If this attempt succeeded and the task has a later round under the same lease, that round can't be another attempt,
   // because a success is never retried. It must come from `forget` or `reopen`.
-  if (order < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence) return "ignored";
-  if (order < 0) return "stale";
-  if (order > 0) return task.state === "succeeded" ? "stale" : "new";
+  if (attemptOrder < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence)
+    return "ignored";
+  if (attemptOrder < 0) return "stale";
+  if (attemptOrder > 0) return task.state === "succeeded" ? "stale" : "new";
   if (task.state === outcome.state) return "repeated";
   if (task.state === "idle" && outcome.state === "succeeded" && hasSharedResult(task)) return "repeated";
   // Only a success can replace a recorded outcome, because its work is done.
   return task.state === "running" || outcome.state === "succeeded" ? "new" : "ignored";
 }
 
-interface Outcome
+interface AttemptOutcome
   extends Pick<
     FinishAsk,
     "fence" | "round" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
@@ -73,7 +74,7 @@ const SHARED_RESULT_TTL_MS = 60_000;
 export function recordOutcome(
   context: CommandContext,
   task: TaskState,
-  outcome: Outcome,
+  outcome: AttemptOutcome,
   endedAt: number,
 ): void {
   const { state, fence, round, result, resultTypes, remembered, error } = outcome;
@@ -82,13 +83,13 @@ export function recordOutcome(
   // If this attempt's start request was lost, it has the same number as the previous attempt. Clear `sharedAttempt` so
   // that this outcome isn't treated as the previous attempt's shared result.
   task.sharedAttempt = 0;
-  const isShared = outcome.keepForMs === 0;
-  if (isShared)
+  const isSharedResult = outcome.keepForMs === 0;
+  if (isSharedResult)
     Object.assign(task, { state: "idle", sharedAttempt: task.attempts, wasInterrupted: false, error: null });
-  saveTask(context, task, isShared ? SHARED_RESULT_TTL_MS : outcome.keepForMs);
+  saveTask(context, task, isSharedResult ? SHARED_RESULT_TTL_MS : outcome.keepForMs);
 }
 
-type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly countsFor: number };
+type EndedRun = FinishAsk & AttemptOutcome & { readonly endedAt: number; readonly countsFor: number };
 
 /**
  * Whether the job's record lacks this outcome, in which case a retried `finish` must record it again.
@@ -123,13 +124,13 @@ function recordOutcomeInJob(context: CommandContext, run: EndedRun): void {
  * Records that the attempt never ran. If its `begin` request is still in flight, that request will be rejected as
  * stale.
  */
-export function withdraw(
+export function withdrawAttempt(
   context: CommandContext,
   task: TaskState,
   request: Pick<FinishAsk, "task" | "fence" | "round" | "keepForMs" | "lockAtMostForMs">,
 ): void {
-  const hasBegun = compareAttempts(request, task.latest) === 0;
-  if (hasBegun) {
+  const hasAttemptBegun = compareAttempts(request, task.latest) === 0;
+  if (hasAttemptBegun) {
     rollBackAttempt(task);
     dropRun(context, request.task, runId(request));
     const job = "job" in request.task ? jobsTable(context).get(request.task.job) : undefined;

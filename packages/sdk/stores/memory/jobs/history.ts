@@ -34,8 +34,8 @@ export function addRun(
   if (history.runs.length <= TASK_LIMITS.runs.max) return;
   // Drop the oldest entry, unless it's the most recently started run, which shows the job's state. In that case, drop
   // the second oldest.
-  const isOldestKept = history.runs.find(hasStarted) === history.runs.at(-1);
-  history.runs.splice(isOldestKept ? -2 : -1, 1);
+  const mustKeepOldestRun = history.runs.find(hasStarted) === history.runs.at(-1);
+  history.runs.splice(mustKeepOldestRun ? -2 : -1, 1);
 }
 
 /** Records a run's outcome, unless it's already recorded. */
@@ -58,12 +58,12 @@ export function hasStarted({ state }: RunRecord): boolean {
 
 /** Counts the occurrences skipped since the last run started. Only includes skips caused by another occurrence. */
 export function countRejectedOccurrences(context: CommandContext, job: string): number {
-  const rejected = new Set<string>();
+  const rejectedOccurrences = new Set<string>();
   for (const run of historiesTable(context).get(job)?.runs ?? []) {
     if (hasStarted(run)) break;
-    if (run.why === "overlap" || run.why === "too-soon") rejected.add(run.occurrence);
+    if (run.why === "overlap" || run.why === "too-soon") rejectedOccurrences.add(run.occurrence);
   }
-  return rejected.size;
+  return rejectedOccurrences.size;
 }
 
 /** Copies the value, like a real database, so a caller's later mutations don't affect it. */

@@ -1,5 +1,5 @@
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
-import { MAX_EARLY_MS } from "../../../runs/validate.ts";
+import { MAX_EARLY_START_MS } from "../../../runs/validate.ts";
 import { type CommandContext, openTable } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
@@ -48,22 +48,22 @@ export function jobsTable(context: CommandContext): Table<Job> {
   return openTable(context, "jobs");
 }
 
-export function retainJob(context: CommandContext, name: string, keepMs: number): Job {
-  const job = jobsTable(context).get(name) ?? newJob();
+export function retainJob(context: CommandContext, jobName: string, keepMs: number): Job {
+  const job = jobsTable(context).get(jobName) ?? newJob();
   job.keptUntil = Math.max(job.keptUntil, context.now + keepMs);
-  jobsTable(context).set(name, job);
+  jobsTable(context).set(jobName, job);
   return job;
 }
 
 /** Returns the scheduled time, capped so that a machine with a future date can't hide missed runs. */
 export function clampScheduledTime({ now }: CommandContext, { scheduledAt }: BeginAsk): number | null {
-  return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
+  return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_START_MS);
 }
 
 /** `keepMs` is the history retention period. */
 export function recordStart(
   context: CommandContext,
-  name: string,
+  jobName: string,
   request: BeginAsk,
   startedAt: number,
   keepMs: number,
@@ -72,17 +72,23 @@ export function recordStart(
   const scheduledAt = clampScheduledTime(context, request);
   const job = retainJob(
     context,
-    name,
+    jobName,
     expression === null ? keepMs : Math.max(keepMs, SCHEDULED_JOB_RETENTION_MS),
   );
   if (expression !== null) {
     // A new schedule takes effect now or, if this run started early, at this run's scheduled time.
-    const since =
+    const scheduleEffectiveAt =
       job.schedule && !hasNewSchedule(job, request)
         ? job.schedule.since
         : Math.max(context.now, scheduledAt ?? 0);
     const missedAfterMs = request.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
-    job.schedule = { expression, timeZone, missedAfterMs, since, until: context.now + keepMs };
+    job.schedule = {
+      expression,
+      timeZone,
+      missedAfterMs,
+      since: scheduleEffectiveAt,
+      until: context.now + keepMs,
+    };
   }
   if (request.lock === "job" && request.fence >= job.fence) {
     if (request.fence > job.fence) recordCrash(job);

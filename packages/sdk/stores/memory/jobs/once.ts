@@ -1,5 +1,5 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { AcquireReplyWithWork, ReleaseReplyWithWork } from "../../../core/commands/piggyback.ts";
+import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../../core/commands/piggyback.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import type {
   OnceBeginReply,
@@ -36,18 +36,19 @@ import {
 export function acquireAndBegin(
   context: CommandContext,
   beginRequest: OnceBeginRequest,
-  request: LockRequest,
+  lockRequest: LockRequest,
   mode: AcquireMode,
   maxWaiters: number,
-): AcquireReplyWithWork<OnceBeginReply> {
+): PiggybackAcquireReply<OnceBeginReply> {
   const task = findTask(context, beginRequest.task) ?? newTask(beginRequest.task);
   // If this call already started the running attempt, this request is a retry and may already hold the lock. Only
   // `acquire` can tell, so don't reply from the stored state.
-  const reply = isRunningForCall(task, beginRequest) ? undefined : findStoredReply(task, beginRequest);
-  if (reply) return { lock: "skipped", work: reply };
+  const storedReply = isRunningForCall(task, beginRequest) ? undefined : findStoredReply(task, beginRequest);
+  if (storedReply) return { lock: "skipped", work: storedReply };
 
-  const lock = acquire(context, request, mode, maxWaiters);
-  if (lock.status === "granted") return { lock, work: begin(context, task, beginRequest, lock.fence) };
+  const lock = acquire(context, lockRequest, mode, maxWaiters);
+  if (lock.status === "granted")
+    return { lock, work: beginOnceAttempt(context, task, beginRequest, lock.fence) };
   const isRunning = task.state === "running";
   return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
 }
@@ -70,7 +71,7 @@ function findStoredReply(task: TaskState, request: OnceBeginRequest): OnceBeginR
   return request.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
 }
 
-function begin(
+function beginOnceAttempt(
   context: CommandContext,
   task: TaskState,
   request: OnceBeginRequest,
@@ -98,20 +99,20 @@ export function finishAndRelease(
   context: CommandContext,
   request: OnceFinishRequest,
   lease: Claim & { readonly name: string; readonly fence: number },
-): ReleaseReplyWithWork<FinishReply["state"]> {
+): PiggybackReleaseReply<FinishReply["state"]> {
   const task = findTask(context, request.task) ?? newTask(request.task);
   const outcome = { ...request, fence: lease.fence, round: 1 };
   // Attempts only start under this lock, so if it's still held, no later attempt has started.
   const lock = findLock(context, lease.name);
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
-  const status = isHeld ? "new" : classifyOutcome(task, outcome);
-  if (status === "new" && outcome.state !== "withdrawn") {
+  const outcomeStatus = isHeld ? "new" : classifyOutcome(task, outcome);
+  if (outcomeStatus === "new" && outcome.state !== "withdrawn") {
     task.attempts = request.attempt;
     recordOutcome(context, task, { ...outcome, state: outcome.state }, request.endedAt);
   }
   const wasHeld = release(context, lease.name, lease);
   notifyWaiters(context, request.task);
-  return { wasHeld, work: status === "stale" ? "stale" : "recorded" };
+  return { wasHeld, work: outcomeStatus === "stale" ? "stale" : "recorded" };
 }
 
 /** Cancels any attempt started by a call that got no reply. */

@@ -10,26 +10,26 @@ import type {
 import type { CommandContext } from "../database/database.ts";
 import { copyJson, hasStarted, historiesTable } from "./history.ts";
 import { jobsTable } from "./job.ts";
-import type { HasEnded } from "./running-attempt.ts";
+import type { AttemptEndedCheck } from "./running-attempt.ts";
 import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
 
 export function readTaskRecord(
   context: CommandContext,
-  id: Task,
+  taskId: Task,
   { results, details }: { readonly results: boolean; readonly details: boolean },
-  hasEnded: HasEnded,
+  hasEnded: AttemptEndedCheck,
 ): TaskRecord | null {
-  const task = findTask(context, id);
+  const task = findTask(context, taskId);
   if (!task) return null;
   const { state, attempts: attempt, startedAt, remembered, error } = task;
-  const once = { ...describeOnce(task, results), ...(details && { keptUntil: task.keptUntil }) };
+  const onceDetails = { ...describeOnce(task, results), ...(details && { keptUntil: task.keptUntil }) };
   const record = {
     attempt,
     startedAt,
     result: results ? task.result : null,
     remembered,
     error,
-    ...((results || details) && "once" in id && { once }),
+    ...((results || details) && "once" in taskId && { once: onceDetails }),
   };
   if (state !== "running") return { ...record, state, endedAt: task.endedAt };
   return { ...record, state: hasEnded(task) ? "abandoned" : "running", endedAt: null };
@@ -48,13 +48,13 @@ function describeOnce(task: TaskState, withResult: boolean): OnceDetails {
 /** Returns a job and its latest runs, appending the most recently started and ended runs if they're older. */
 export function readHistory(
   context: CommandContext,
-  name: string,
+  jobName: string,
   limit: number,
-  hasEnded: HasEnded,
+  hasEnded: AttemptEndedCheck,
 ): JobHistory {
-  const job = jobsTable(context).get(name);
+  const job = jobsTable(context).get(jobName);
   const schedule = job?.schedule && context.now < job.schedule.until ? job.schedule : undefined;
-  const allRuns = (historiesTable(context).get(name)?.runs ?? []).map((run) =>
+  const allRuns = (historiesTable(context).get(jobName)?.runs ?? []).map((run) =>
     withActualState(context, run, hasEnded),
   );
   const latestRuns = allRuns.slice(0, limit).flat();
@@ -82,12 +82,12 @@ export function readHistory(
  * Returns the run with its actual state. A run recorded as `running` may turn out to be abandoned or withdrawn. For a
  * withdrawn run, returns an empty list.
  */
-function withActualState(context: CommandContext, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
+function withActualState(context: CommandContext, run: RunRecord, hasEnded: AttemptEndedCheck): RunRecord[] {
   if (run.state !== "running") return [run];
   const task = findTask(context, run);
-  const isLatest = task !== undefined && runId(task.latest) === run.id;
-  if (isLatest && task.state === "idle") return [];
-  return [isLatest && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
+  const isLatestAttempt = task !== undefined && runId(task.latest) === run.id;
+  if (isLatestAttempt && task.state === "idle") return [];
+  return [isLatestAttempt && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
 }
 
 const JOBS_PER_PAGE = 50;
@@ -95,11 +95,11 @@ const JOBS_PER_PAGE = 50;
 export function readJobs(
   context: CommandContext,
   { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],
-  hasEnded: HasEnded,
+  hasEnded: AttemptEndedCheck,
 ): JobPage {
   const page = jobsTable(context).scan(cursor, JOBS_PER_PAGE);
   const jobHistories = page.keys
-    .filter((name) => name.startsWith(prefix))
+    .filter((jobName) => jobName.startsWith(prefix))
     .map((job) => ({ job, ...readHistory(context, job, limit, hasEnded) }));
   return {
     jobs: jobHistories.filter(({ schedule, runs }) => schedule !== null || runs.length > 0),

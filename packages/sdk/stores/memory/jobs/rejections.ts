@@ -54,23 +54,34 @@ export function rejectAsTooSoon(
 }
 
 export function rejectAsBusy(delivery: Delivery): BeginReply {
-  const { step, ask: request } = delivery;
-  if (!request.ends.busy) return { state: "busy", now: step.now };
+  const { step: context, ask: request } = delivery;
+  if (!request.ends.busy) return { state: "busy", now: context.now };
   recordSkip(delivery, "overlap");
-  return { state: "busy", now: step.now, retryAfterMs: request.lockAtMostForMs + retryStaggerMs(delivery) };
+  return {
+    state: "busy",
+    now: context.now,
+    retryAfterMs: request.lockAtMostForMs + retryStaggerMs(delivery),
+  };
 }
 
 /**
  * Returns an extra retry delay, so that occurrences that were rejected together retry at different times. Schedulers
  * redeliver only a few times, so the retries shouldn't be wasted on another collision.
  */
-function retryStaggerMs({ step, ask: request }: Delivery): number {
-  const rejectedCount = "job" in request.task ? countRejectedOccurrences(step, request.task.job) : 0;
+function retryStaggerMs({ step: context, ask: request }: Delivery): number {
+  const rejectedCount = "job" in request.task ? countRejectedOccurrences(context, request.task.job) : 0;
   return Math.max(rejectedCount - 1, 0) * request.lockAtMostForMs;
 }
 
-function recordSkip({ step, ask: request, task }: Delivery, why: SkipReason): void {
-  const { now } = step;
-  const entry = { id: request.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
-  addRun(step, request, { ...entry, state: "skipped" }, request.keepForMs);
+function recordSkip({ step: context, ask: request, task }: Delivery, skipReason: SkipReason): void {
+  const { now } = context;
+  const historyEntry = {
+    id: request.id,
+    why: skipReason,
+    attempt: task.attempts,
+    fence: 0,
+    startedAt: now,
+    endedAt: now,
+  };
+  addRun(context, request, { ...historyEntry, state: "skipped" }, request.keepForMs);
 }

@@ -5,7 +5,7 @@ import { jobsTable } from "./job.ts";
 /** Deletes a job and its history, but keeps its tasks so no occurrence runs twice. */
 export function removeJob(context: CommandContext, name: string): boolean {
   const tables = [jobsTable(context), historiesTable(context)];
-  const existed = tables.some((table) => table.get(name) !== undefined);
+  const jobExisted = tables.some((table) => table.get(name) !== undefined);
   for (const table of tables) table.delete(name);
-  return existed;
+  return jobExisted;
 }

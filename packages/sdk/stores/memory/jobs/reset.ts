@@ -1,16 +1,21 @@
 import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import { endRun } from "./history.ts";
-import type { HasEnded } from "./running-attempt.ts";
+import type { AttemptEndedCheck } from "./running-attempt.ts";
 import { findTask, runId } from "./task.ts";
 
-export function reopen(context: CommandContext, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
-  const task = findTask(context, id);
+export function reopen(
+  context: CommandContext,
+  taskId: Task,
+  force: boolean,
+  hasEnded: AttemptEndedCheck,
+): Reopened {
+  const task = findTask(context, taskId);
   if (!task) return "unknown";
   if (task.state === "succeeded" && !force) return "succeeded";
   if (task.state === "running") {
     if (!hasEnded(task)) return "running";
-    endRun(context, id, runId(task.latest), { state: "abandoned", endedAt: context.now });
+    endRun(context, taskId, runId(task.latest), { state: "abandoned", endedAt: context.now });
   }
   // If the task succeeded, increment the round so that a duplicate report of that success can't mark it as succeeded
   // again. Otherwise, keep the round so that the latest attempt can still report a success.

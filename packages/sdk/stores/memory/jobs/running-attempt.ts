@@ -7,7 +7,7 @@ import { runId, type TaskState } from "./task.ts";
 // inspects their locks, and resends the command if any of those attempts lost its lease.
 
 /** Whether an attempt recorded as running is actually over. */
-export type HasEnded = (task: TaskState) => boolean;
+export type AttemptEndedCheck = (task: TaskState) => boolean;
 
 export interface RunningAttempt {
   readonly id: string;
@@ -16,25 +16,25 @@ export interface RunningAttempt {
   readonly ageMs: number;
 }
 
-export interface ReadResult<T> {
+export interface ReadWithAttempts<T> {
   readonly answer: T;
   /** The attempts that `answer` assumes are running. */
   readonly running: readonly RunningAttempt[];
 }
 
-/** `lostIds` lists the IDs of attempts known to have lost their lease. */
+/** `lostAttemptIds` lists the IDs of attempts known to have lost their lease. */
 export function readWithRunningAttempts<T>(
   { now }: CommandContext,
-  lostIds: readonly string[],
-  read: (hasEnded: HasEnded) => T,
-): ReadResult<T> {
-  const running: RunningAttempt[] = [];
+  lostAttemptIds: readonly string[],
+  read: (hasEnded: AttemptEndedCheck) => T,
+): ReadWithAttempts<T> {
+  const runningAttempts: RunningAttempt[] = [];
   const reply = read((task) => {
     const lock = chooseLockName(task.id, task.lock);
     const id = `${runId(task.latest)} ${lock}`;
-    if (now >= task.deadline || lostIds.includes(id)) return true;
-    running.push({ id, lock, fence: task.latest.fence, ageMs: now - (task.startedAt ?? 0) });
+    if (now >= task.deadline || lostAttemptIds.includes(id)) return true;
+    runningAttempts.push({ id, lock, fence: task.latest.fence, ageMs: now - (task.startedAt ?? 0) });
     return false;
   });
-  return { answer: reply, running };
+  return { answer: reply, running: runningAttempts };
 }

@@ -62,10 +62,10 @@ export interface TaskState {
 }
 
 /** How long a task outlives its attempt's deadline. */
-const DEADLINE_GRACE_MS = 60_000;
+const RETENTION_AFTER_DEADLINE_MS = 60_000;
 
-export function findTask(context: CommandContext, id: Task): TaskState | undefined {
-  return tasksTable(context).get(taskKey(id));
+export function findTask(context: CommandContext, taskId: Task): TaskState | undefined {
+  return tasksTable(context).get(taskKey(taskId));
 }
 
 export function saveTask(context: CommandContext, task: TaskState, keepMs: number): void {
@@ -86,8 +86,8 @@ function tasksTable(context: CommandContext): Table<TaskState> {
   return openTable(context, "tasks");
 }
 
-function taskKey(id: Task): string {
-  return JSON.stringify("once" in id ? [id.once] : [id.job, id.occurrence]);
+function taskKey(taskId: Task): string {
+  return JSON.stringify("once" in taskId ? [taskId.once] : [taskId.job, taskId.occurrence]);
 }
 
 export function parseTaskKey(key: string): Task {
@@ -152,7 +152,7 @@ export function runningRetentionMs(request: {
   readonly keepForMs: number;
   readonly lockAtMostForMs: number;
 }): number {
-  return Math.max(request.keepForMs, request.lockAtMostForMs + DEADLINE_GRACE_MS);
+  return Math.max(request.keepForMs, request.lockAtMostForMs + RETENTION_AFTER_DEADLINE_MS);
 }
 
 /** Negative if `a` is the earlier attempt, 0 if both are the same. */

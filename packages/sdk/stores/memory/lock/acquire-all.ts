@@ -1,12 +1,12 @@
 import type { AcquireAllReply } from "../../../core/commands/replies.ts";
 import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/target.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatch } from "../database/names.ts";
+import { kindMismatchError } from "../database/names.ts";
 import {
   describeBusy,
   extendLease,
   findHolder,
-  grant,
+  grantLease,
   hasCapacity,
   nextFence,
   raiseFence,
@@ -29,7 +29,7 @@ export function acquireAll(
   let fence = 0;
   for (const [index, name] of names.entries()) {
     const lock = readLock(context, name);
-    if (lock.kind !== "mutex" && lock.kind !== "unused") throw kindMismatch(name, lock);
+    if (lock.kind !== "mutex" && lock.kind !== "unused") throw kindMismatchError(name, lock);
     advanceLockState(context, lock);
     if (hasAttemptEnded(lock, claim.attempt, now)) return { status: "ended" };
     const holder = findHolder(lock, claim.attempt);
@@ -43,7 +43,7 @@ export function acquireAll(
   for (const name of names) {
     const request = { target: mutex(name), claim: { ...claim, owner }, terms };
     const lock = openLock(context, request.target);
-    const holder = findHolder(lock, claim.attempt) ?? grant(lock, request, terms.ttlMs, now);
+    const holder = findHolder(lock, claim.attempt) ?? grantLease(lock, request, terms.ttlMs, now);
     extendLease(holder, terms.ttlMs, now);
     raiseFence(lock, holder, fence);
     advanceLockState(context, lock);

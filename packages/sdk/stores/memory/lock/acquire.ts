@@ -1,18 +1,18 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { AcquireReply } from "../../../core/commands/replies.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatch } from "../database/names.ts";
+import { kindMismatchError } from "../database/names.ts";
 import {
   describeBusy,
   endLease,
   expireLeases,
   extendLease,
   findHolder,
-  grant,
+  grantLease,
   hasCapacity,
 } from "./holders.ts";
 import { type Holder, hasAttemptEnded, type Lock, type LockRequest, openLock } from "./lock.ts";
-import { advanceLockState, findWaiter, joinQueue, leaveQueue, listQueue } from "./queue.ts";
+import { advanceLockState, findWaiter, joinQueue, leaveQueue, listActiveWaiters } from "./queue.ts";
 
 /**
  * Handles every stage of an attempt: acquiring a free lock, queuing for a held one, polling, and confirming a
@@ -25,12 +25,12 @@ export function acquire(
   maxWaiters: number,
 ): AcquireReply {
   const lock = openLock(context, request.target);
-  const findCaller = () => findWaiter(lock, request.claim.attempt);
+  const findCallingWaiter = () => findWaiter(lock, request.claim.attempt);
   // Don't serve waiters before a steal, which would immediately revoke their new leases.
   if (mode === "barge-steal") expireLeases(lock, context.now);
-  else advanceLockState(context, lock, findCaller());
+  else advanceLockState(context, lock, findCallingWaiter());
   const reply = handleAcquire(lock, request, mode, maxWaiters, context.now);
-  advanceLockState(context, lock, findCaller());
+  advanceLockState(context, lock, findCallingWaiter());
   return reply;
 }
 
@@ -48,13 +48,13 @@ function handleAcquire(
 
   // Each caller is limited by both the capacity it passes and the latest resize.
   const capacity = lock.isResized ? Math.min(target.capacity, lock.capacity) : target.capacity;
-  if (target.weight > capacity) throw kindMismatch(target.name, lock);
+  if (target.weight > capacity) throw kindMismatchError(target.name, lock);
 
   if (mode === "barge-steal") {
     for (const currentHolder of lock.holders) endLease(lock, currentHolder, "broken", now);
     lock.closedUntil = 0;
   }
-  const queueLength = listQueue(lock).length;
+  const queueLength = listActiveWaiters(lock).length;
   const isFair = mode === "try" || mode === "wait";
   const canSkipQueue = !isFair || queueLength === 0;
   if (canSkipQueue && hasCapacity(lock, target.weight, capacity, now))
@@ -67,7 +67,7 @@ function handleAcquire(
   const waiter = existingWaiter ?? joinQueue(lock, request, capacity, now);
   waiter.askedAt = now;
   waiter.isSkipped = false;
-  const position = listQueue(lock).indexOf(waiter) + 1;
+  const position = listActiveWaiters(lock).indexOf(waiter) + 1;
   // A skipped waiter regains its place when it polls again, so it may now be at the front. The free capacity may be
   // enough for this waiter even if it wasn't enough for the one behind it, so check for room.
   if (position === 1 && hasCapacity(lock, target.weight, waiter.capacity, now))
@@ -77,7 +77,7 @@ function handleAcquire(
 
 function grantToCaller(lock: Lock, request: LockRequest, now: number): AcquireReply {
   leaveQueue(lock, request.claim.attempt);
-  return grantedReply(grant(lock, request, request.terms.ttlMs, now), now);
+  return grantedReply(grantLease(lock, request, request.terms.ttlMs, now), now);
 }
 
 /** Handles an attempt that already holds the lock, through a reservation or because this is a retry. */
@@ -92,6 +92,11 @@ function grantedReply({ fence, owner, expiresAt }: Holder, now: number): Acquire
   return { status: "granted", fence, owner, remainingMs: expiresAt - now, serverNow: now };
 }
 
-function busyReply(status: "held" | "full" | "queued", lock: Lock, place: number, now: number): AcquireReply {
-  return { status, ...describeBusy(lock, now), place, serverNow: now };
+function busyReply(
+  status: "held" | "full" | "queued",
+  lock: Lock,
+  queuePosition: number,
+  now: number,
+): AcquireReply {
+  return { status, ...describeBusy(lock, now), place: queuePosition, serverNow: now };
 }

@@ -24,13 +24,13 @@ export function forceRelease(
   expireLeases(lock, context.now);
   const matchesFilter = ({ attempt, fence }: Holder) =>
     leaseFilter === undefined || leaseFilter === String(fence) || leaseFilter === hashAttempt(attempt);
-  const brokenLeases = lock.holders.filter(matchesFilter);
-  for (const holder of brokenLeases) endLease(lock, holder, "broken", context.now);
-  recordRequestOutcome(lock, callId, brokenLeases.length > 0 ? "broke-a-lease" : "broke-nothing");
+  const revokedLeases = lock.holders.filter(matchesFilter);
+  for (const holder of revokedLeases) endLease(lock, holder, "broken", context.now);
+  recordRequestOutcome(lock, callId, revokedLeases.length > 0 ? "broke-a-lease" : "broke-nothing");
   lock.usedAt = context.now;
   namesTable(context).set(name, lock);
   advanceLockState(context, lock);
-  return brokenLeases.length > 0;
+  return revokedLeases.length > 0;
 }
 
 /** Existing leases remain even if they no longer fit. */

@@ -2,8 +2,8 @@ import type { Busy } from "../../../core/commands/replies.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import { type Holder, type Lock, type LockRequest, recordRequestOutcome } from "./lock.ts";
 
-export function findHolder(lock: Lock, attempt: string): Holder | undefined {
-  return lock.holders.find((holder) => holder.attempt === attempt);
+export function findHolder(lock: Lock, attemptId: string): Holder | undefined {
+  return lock.holders.find((holder) => holder.attempt === attemptId);
 }
 
 export function findOwnLease(lock: Lock, { attempt, owner }: Claim): Holder | undefined {
@@ -30,7 +30,7 @@ export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
   lock.fence = Math.max(lock.fence, fence);
 }
 
-export function grant(
+export function grantLease(
   lock: Lock,
   { target, claim, terms }: LockRequest,
   leaseMs: number,
@@ -62,19 +62,19 @@ export function extendLease(holder: Holder, ttlMs: number, now: number): void {
 
 export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken", now: number): void {
   lock.usedAt = Math.max(lock.usedAt, Math.min(holder.expiresAt, now));
-  lock.holders = lock.holders.filter((other) => other !== holder);
+  lock.holders = lock.holders.filter((otherHolder) => otherHolder !== holder);
   recordRequestOutcome(lock, holder.attempt, outcome);
 }
 
 /** The lock stays unavailable for the duration of any lock delay. */
 export function expireLeases(lock: Lock, now: number): Holder[] {
-  const expired = lock.holders.filter(({ expiresAt }) => expiresAt <= now);
-  for (const holder of expired) {
+  const expiredHolders = lock.holders.filter(({ expiresAt }) => expiresAt <= now);
+  for (const holder of expiredHolders) {
     const { lockDelayMs } = holder.terms;
     if (lockDelayMs > 0) lock.closedUntil = Math.max(lock.closedUntil, holder.expiresAt + lockDelayMs);
     endLease(lock, holder, "broken", now);
   }
-  return expired;
+  return expiredHolders;
 }
 
 export function sortByExpiry(holders: readonly Holder[]): Holder[] {
@@ -82,12 +82,12 @@ export function sortByExpiry(holders: readonly Holder[]): Holder[] {
 }
 
 /** When capacity may free up without a release: when the lock delay ends or the next lease expires. */
-export function freeAt(lock: Lock, now: number): number {
+export function nextFreeTime(lock: Lock, now: number): number {
   if (lock.closedUntil > now) return lock.closedUntil;
   return sortByExpiry(lock.holders)[0]?.expiresAt ?? now;
 }
 
 export function describeBusy(lock: Lock, now: number): Busy {
   const grantedAt = Math.floor(lock.fence / 1000);
-  return { freeInMs: freeAt(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };
+  return { freeInMs: nextFreeTime(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };
 }

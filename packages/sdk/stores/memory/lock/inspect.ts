@@ -7,12 +7,12 @@ import type { Json } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
 import { sortByExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
-import { advanceLockState, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
+import { advanceLockState, hasTimedOut, isWaiterAbsent, listActiveWaiters } from "./queue.ts";
 
 export function inspect(context: CommandContext, name: string, limit: number): InspectReply {
   const lock = readLock(context, name);
   advanceLockState(context, lock);
-  const queue = listQueue(lock);
+  const queue = listActiveWaiters(lock);
   return {
     kind: lock.kind,
     capacity: lock.capacity,
@@ -39,32 +39,32 @@ function describeWaiter(context: CommandContext, waiter: Waiter): WaiterReply {
     weight: target.weight,
     mode: target.mode,
     metadata: parseMetadata(terms),
-    gone: hasTimedOut(waiter, context.now) || isAbsent(context, waiter),
+    gone: hasTimedOut(waiter, context.now) || isWaiterAbsent(context, waiter),
   };
 }
 
 /** Returns a list entry, or `undefined` if the name isn't a lock. Hides expired leases without modifying anything. */
-export function summarize(context: CommandContext, name: string): ListedLock | undefined {
+export function summarizeLock(context: CommandContext, name: string): ListedLock | undefined {
   const lock = findLock(context, name);
   if (!lock || lock.kind === "unused") return undefined;
   const holders = sortByExpiry(lock.holders).filter(({ expiresAt }) => expiresAt > context.now);
-  const [first] = holders;
+  const [firstHolder] = holders;
   return {
     name,
     kind: lock.kind,
     capacity: lock.capacity,
     used: usedWeight({ ...lock, holders }),
     holders: holders.length,
-    waiting: listQueue(lock).length,
+    waiting: listActiveWaiters(lock).length,
     lastFence: lock.fence,
     serverNow: context.now,
-    holder: first && {
-      hash: hashAttempt(first.attempt),
-      since: Math.floor(first.fence / 1000),
-      expiresAt: first.expiresAt,
-      mode: first.mode,
-      renewedAt: first.renewedAt,
-      metadata: parseMetadata(first.terms),
+    holder: firstHolder && {
+      hash: hashAttempt(firstHolder.attempt),
+      since: Math.floor(firstHolder.fence / 1000),
+      expiresAt: firstHolder.expiresAt,
+      mode: firstHolder.mode,
+      renewedAt: firstHolder.renewedAt,
+      metadata: parseMetadata(firstHolder.terms),
     },
   };
 }
@@ -73,8 +73,8 @@ export function summarize(context: CommandContext, name: string): ListedLock | u
  * Hashes an attempt ID, which is secret. Avoids `crypto.subtle` because its promise would resolve too late under fake
  * timers.
  */
-export function hashAttempt(attempt: string): string {
-  return bytesToHex(sha1(utf8ToBytes(attempt)));
+export function hashAttempt(attemptId: string): string {
+  return bytesToHex(sha1(utf8ToBytes(attemptId)));
 }
 
 function parseMetadata({ metadata }: AttemptTerms): Json | undefined {

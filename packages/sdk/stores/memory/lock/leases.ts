@@ -2,7 +2,7 @@ import type { ConvertReply } from "../../../core/commands/replies.ts";
 import type { Claim, Target } from "../../../core/commands/target.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatch, namesTable } from "../database/names.ts";
+import { kindMismatchError, namesTable } from "../database/names.ts";
 import {
   endLease,
   expireLeases,
@@ -12,7 +12,7 @@ import {
   nextFence,
   raiseFence,
 } from "./holders.ts";
-import { findLock, type Holder, type Lock, openLock, RETENTION_MS, readLock } from "./lock.ts";
+import { findLock, type Holder, LOCK_RETENTION_MS, type Lock, openLock, readLock } from "./lock.ts";
 import { advanceLockState, leaveQueue } from "./queue.ts";
 
 // Commands that follow `acquire`. Each may arrive twice or late.
@@ -62,12 +62,12 @@ export function cancel(context: CommandContext, target: Target, claim: Claim): v
   const holder = findOwnLease(lock, claim);
   if (holder) endLease(lock, holder, "released", context.now);
   leaveQueue(lock, claim.attempt);
-  lock.cancelled.set(claim.attempt, context.now + RETENTION_MS);
+  lock.cancelled.set(claim.attempt, context.now + LOCK_RETENTION_MS);
   lock.usedAt = context.now;
   advanceLockState(context, lock);
 }
 
-export interface Conversion {
+export interface LeaseConversion {
   /** The lease's token before conversion. Converting issues a new token, so a delayed retry has no effect. */
   readonly fence: number;
   readonly mode: LeaseMode;
@@ -79,7 +79,7 @@ export function convert(
   context: CommandContext,
   name: string,
   claim: Claim,
-  conversion: Conversion,
+  conversion: LeaseConversion,
 ): ConvertReply {
   const lock = readLock(context, name);
   expireLeases(lock, context.now);
@@ -90,14 +90,14 @@ export function convert(
       ? convertLease(lock, holder, conversion, context.now)
       : ({ status: "lost" } as const);
   advanceLockState(context, lock);
-  if (isKindMismatch) throw kindMismatch(name, lock);
+  if (isKindMismatch) throw kindMismatchError(name, lock);
   return reply;
 }
 
 function convertLease(
   lock: Lock,
   holder: Holder,
-  { fence, mode, weight }: Conversion,
+  { fence, mode, weight }: LeaseConversion,
   now: number,
 ): ConvertReply {
   if (holder.fence === fence) {

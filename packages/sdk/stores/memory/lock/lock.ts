@@ -1,7 +1,7 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatch, namesTable } from "../database/names.ts";
+import { kindMismatchError, namesTable } from "../database/names.ts";
 
 // All lock kinds share one state machine: a lock has a capacity, each holder uses its weight of that capacity, and
 // other callers queue. A mutex has capacity 1, a semaphore's capacity is its permit count, and a writer weighs as much
@@ -72,8 +72,8 @@ export interface Waiter extends LockRequest {
 export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized";
 
 /** How long unused locks and canceled attempts are retained. */
-export const RETENTION_MS = 60_000;
-const MAX_OUTCOMES = 16;
+export const LOCK_RETENTION_MS = 60_000;
+const MAX_RECENT_OUTCOMES = 16;
 
 export function findLock(context: CommandContext, name: string): Lock | undefined {
   const record = namesTable(context).get(name);
@@ -87,7 +87,7 @@ export function findLock(context: CommandContext, name: string): Lock | undefine
  */
 export function readLock(context: CommandContext, name: string): Lock {
   const record = namesTable(context).get(name);
-  if (record?.kind === "latch") throw kindMismatch(name, record);
+  if (record?.kind === "latch") throw kindMismatchError(name, record);
   const lock = (record as Lock | undefined) ?? createUnusedLock(context.now);
   lock.fence ||= lastFenceIfAheadOfClock(context, name);
   return lock;
@@ -105,17 +105,17 @@ export function openLock(context: CommandContext, { name, kind, capacity }: Targ
     namesTable(context).set(name, lock);
     context.database.keepFence(context, name, lock);
   }
-  if (lock.kind !== kind) throw kindMismatch(name, lock);
+  if (lock.kind !== kind) throw kindMismatchError(name, lock);
   return lock;
 }
 
-export function recordRequestOutcome(lock: Lock, attempt: string, outcome: Outcome): void {
-  lock.outcomes = new Map([...lock.outcomes, [attempt, outcome] as const].slice(-MAX_OUTCOMES));
+export function recordRequestOutcome(lock: Lock, requestId: string, outcome: Outcome): void {
+  lock.outcomes = new Map([...lock.outcomes, [requestId, outcome] as const].slice(-MAX_RECENT_OUTCOMES));
 }
 
 /** Whether the attempt must not acquire the lock again, because its lease ended or it was canceled. */
-export function hasAttemptEnded(lock: Lock, attempt: string, now: number): boolean {
-  return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
+export function hasAttemptEnded(lock: Lock, attemptId: string, now: number): boolean {
+  return lock.outcomes.has(attemptId) || (lock.cancelled.get(attemptId) ?? 0) > now;
 }
 
 /**
@@ -149,10 +149,10 @@ export function withComputedExpiry(state: Omit<Lock, "keptUntil">): Lock {
   return {
     ...state,
     get keptUntil() {
-      let latest = Math.max(this.usedAt, this.closedUntil);
+      let lastActiveAt = Math.max(this.usedAt, this.closedUntil);
       for (const { expiresAt, terms } of this.holders)
-        latest = Math.max(latest, expiresAt + terms.lockDelayMs);
-      return latest + RETENTION_MS;
+        lastActiveAt = Math.max(lastActiveAt, expiresAt + terms.lockDelayMs);
+      return lastActiveAt + LOCK_RETENTION_MS;
     },
   };
 }

@@ -1,5 +1,5 @@
 import { type CommandContext, hasSubscriber, publish } from "../database/database.ts";
-import { expireLeases, freeAt, grant, hasCapacity } from "./holders.ts";
+import { expireLeases, grantLease, hasCapacity, nextFreeTime } from "./holders.ts";
 import type { Lock, LockRequest, Waiter } from "./lock.ts";
 
 // The store has no timers. The next command on a lock removes expired leases and serves the waiters.
@@ -8,23 +8,23 @@ import type { Lock, LockRequest, Waiter } from "./lock.ts";
 const SKIPPED_WAITER_TTL_MS = 120_000;
 
 /**
- * Brings a lock up to date. Commands call this before reading a lock and after changing it. `caller` is the waiter that
+ * Brings a lock up to date. Commands call this before reading a lock and after changing it. `callingWaiter` is the waiter that
  * sent the current request. It learns the outcome from the response, so it isn't notified.
  */
-export function advanceLockState(context: CommandContext, lock: Lock, caller?: Waiter): void {
+export function advanceLockState(context: CommandContext, lock: Lock, callingWaiter?: Waiter): void {
   pruneStaleEntries(lock, context.now);
-  const expired = expireLeases(lock, context.now);
-  if (expired.some((holder) => holder.isReserved)) skipAbsentWaiters(context, lock, caller);
-  serveWaiters(context, lock, caller);
-  notifyWatchers(context, lock, caller);
+  const expiredHolders = expireLeases(lock, context.now);
+  if (expiredHolders.some((holder) => holder.isReserved)) skipAbsentWaiters(context, lock, callingWaiter);
+  serveWaiters(context, lock, callingWaiter);
+  notifyWatchers(context, lock, callingWaiter);
 }
 
-export function listQueue(lock: Lock): Waiter[] {
+export function listActiveWaiters(lock: Lock): Waiter[] {
   return lock.waiters.filter((waiter) => !waiter.isSkipped);
 }
 
-export function findWaiter(lock: Lock, attempt: string): Waiter | undefined {
-  return lock.waiters.find((waiter) => waiter.claim.attempt === attempt);
+export function findWaiter(lock: Lock, attemptId: string): Waiter | undefined {
+  return lock.waiters.find((waiter) => waiter.claim.attempt === attemptId);
 }
 
 export function joinQueue(lock: Lock, request: LockRequest, capacity: number, now: number): Waiter {
@@ -33,8 +33,8 @@ export function joinQueue(lock: Lock, request: LockRequest, capacity: number, no
   return waiter;
 }
 
-export function leaveQueue(lock: Lock, attempt: string): void {
-  lock.waiters = lock.waiters.filter((waiter) => waiter.claim.attempt !== attempt);
+export function leaveQueue(lock: Lock, attemptId: string): void {
+  lock.waiters = lock.waiters.filter((waiter) => waiter.claim.attempt !== attemptId);
 }
 
 export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
@@ -45,7 +45,7 @@ export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
  * Whether the waiter appears to be gone. A live waiter either has an open stream or polls several times per claim
  * window.
  */
-export function isAbsent(context: CommandContext, waiter: Waiter): boolean {
+export function isWaiterAbsent(context: CommandContext, waiter: Waiter): boolean {
   return !isListening(context, waiter) && context.now - waiter.askedAt >= waiter.terms.claimMs;
 }
 
@@ -61,27 +61,28 @@ function pruneStaleEntries(lock: Lock, now: number): void {
   lock.waiters = lock.waiters.filter(
     ({ isSkipped, askedAt }) => !isSkipped || now - askedAt <= SKIPPED_WAITER_TTL_MS,
   );
-  lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > now));
+  lock.cancelled = new Map([...lock.cancelled].filter(([, rejectsUntil]) => rejectsUntil > now));
 }
 
 /** Serves waiters in FIFO order while there's capacity. A waiter that doesn't fit blocks those behind it. */
-function serveWaiters(context: CommandContext, lock: Lock, caller: Waiter | undefined): void {
-  for (const waiter of listQueue(lock)) {
+function serveWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+  for (const waiter of listActiveWaiters(lock)) {
     const { target, claim, terms } = waiter;
-    if (hasTimedOut(waiter, context.now) && waiter !== caller) {
+    if (hasTimedOut(waiter, context.now) && waiter !== callingWaiter) {
       leaveQueue(lock, claim.attempt);
     } else if (target.weight > waiter.capacity) {
       // After a resize, this waiter can never fit. It finds out on its next poll.
       leaveQueue(lock, claim.attempt);
-      notify(context, waiter, "first", 0);
+      notifyWaiter(context, waiter, "first", 0);
     } else if (hasCapacity(lock, target.weight, waiter.capacity, context.now)) {
       // The waiter may be dead, so reserve the lock for only one claim window. The waiter confirms the reservation by
       // sending another `acquire`.
       const leaseMs = Math.min(terms.ttlMs, terms.claimMs);
       leaveQueue(lock, claim.attempt);
-      const holder = grant(lock, waiter, leaseMs, context.now);
+      const holder = grantLease(lock, waiter, leaseMs, context.now);
       holder.isReserved = true;
-      if (waiter !== caller) notify(context, waiter, "granted", holder.fence, context.now, leaseMs);
+      if (waiter !== callingWaiter)
+        notifyWaiter(context, waiter, "granted", holder.fence, context.now, leaseMs);
     } else {
       return;
     }
@@ -92,11 +93,11 @@ function serveWaiters(context: CommandContext, lock: Lock, caller: Waiter | unde
  * Skips the absent waiters at the front of the queue. Waiters often die together, and each dead one would otherwise
  * block the lock for a full claim window.
  */
-function skipAbsentWaiters(context: CommandContext, lock: Lock, caller: Waiter | undefined): void {
-  for (const waiter of listQueue(lock)) {
-    if (waiter === caller) return;
+function skipAbsentWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+  for (const waiter of listActiveWaiters(lock)) {
+    if (waiter === callingWaiter) return;
     if (hasTimedOut(waiter, context.now)) continue;
-    if (!isAbsent(context, waiter)) return;
+    if (!isWaiterAbsent(context, waiter)) return;
     waiter.isSkipped = true;
   }
 }
@@ -106,24 +107,25 @@ function skipAbsentWaiters(context: CommandContext, lock: Lock, caller: Waiter |
  * waiter isn't subscribed, it might be dead too. In that case, the first subscribed waiter is also told to poll as a
  * backup, in a message marked `deputy`.
  */
-function notifyWatchers(context: CommandContext, lock: Lock, caller: Waiter | undefined): void {
-  const [first, ...others] = listQueue(lock);
-  const pollsAt = freeAt(lock, context.now);
-  if (!first || first.pollsAt === pollsAt) return;
-  first.pollsAt = pollsAt;
-  if (first === caller) return;
-  notify(context, first, "first", pollsAt - context.now);
-  const backup = isListening(context, first)
+function notifyWatchers(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+  const [firstWaiter, ...laterWaiters] = listActiveWaiters(lock);
+  const pollsAt = nextFreeTime(lock, context.now);
+  if (!firstWaiter || firstWaiter.pollsAt === pollsAt) return;
+  firstWaiter.pollsAt = pollsAt;
+  if (firstWaiter === callingWaiter) return;
+  notifyWaiter(context, firstWaiter, "first", pollsAt - context.now);
+  const backupWatcher = isListening(context, firstWaiter)
     ? undefined
-    : others.find((waiter) => isListening(context, waiter));
-  if (backup) notify(context, backup, "first", pollsAt - context.now, "deputy");
+    : laterWaiters.find((waiter) => isListening(context, waiter));
+  if (backupWatcher) notifyWaiter(context, backupWatcher, "first", pollsAt - context.now, "deputy");
 }
 
-function notify(
+function notifyWaiter(
   context: CommandContext,
   { terms }: Waiter,
   type: "granted" | "first",
-  ...fields: (number | string)[]
+  ...messageFields: (number | string)[]
 ): void {
-  if (terms.channel !== undefined) publish(context, terms.channel, [type, terms.nonce, ...fields].join(" "));
+  if (terms.channel !== undefined)
+    publish(context, terms.channel, [type, terms.nonce, ...messageFields].join(" "));
 }

@@ -1,6 +1,6 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import type { Connection, Send } from "../store/connection.ts";
-import { watchErrors } from "../store/connection-errors.ts";
+import type { Connection, SendCommand } from "../store/connection.ts";
+import { watchConnectionErrors } from "../store/connection-errors.ts";
 import { SUBSCRIBER_MODE_MESSAGE } from "../store/send.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
@@ -44,7 +44,7 @@ export function ioredisStore(client: IoredisClient, options: IoredisStoreOptions
 }
 
 /** Runtime members of ioredis, some of which are missing from its published types. */
-interface Ioredis extends IoredisClient {
+interface IoredisInternals extends IoredisClient {
   readonly isCluster?: boolean;
   /** True from the `disconnect()` call until the connection closes. */
   readonly manuallyClosing?: boolean;
@@ -52,7 +52,7 @@ interface Ioredis extends IoredisClient {
   readonly mode?: string;
   readonly options: IoredisOptions;
   createBuiltinCommand(name: string): {
-    buffer: (this: Ioredis | IoredisPipeline, ...args: readonly string[]) => unknown;
+    buffer: (this: IoredisInternals | IoredisPipeline, ...args: readonly string[]) => unknown;
   };
   pipeline(): IoredisPipeline;
   on(event: string, listener: (...args: never[]) => void): unknown;
@@ -71,7 +71,7 @@ interface IoredisOptions {
   readonly keyPrefix?: unknown;
 }
 
-interface IoredisNode extends Ioredis {
+interface IoredisNode extends IoredisInternals {
   readonly stream?: { unref?(): void };
   duplicate(override?: object): IoredisNode;
   subscribe(channel: string): Promise<unknown>;
@@ -79,26 +79,26 @@ interface IoredisNode extends Ioredis {
   disconnect(): void;
 }
 
-interface IoredisCluster extends Ioredis {
+interface IoredisCluster extends IoredisInternals {
   ping(): Promise<unknown>;
   nodes(role: "master"): IoredisNode[];
 }
 
 /** @throws HoldfastError `invalid-argument` if this isn't an ioredis client. */
-function checkIoredis(client: IoredisClient): Ioredis {
-  const { createBuiltinCommand, duplicate, options, status } = (client ?? {}) as Partial<Ioredis>;
+function checkIoredis(client: IoredisClient): IoredisInternals {
+  const { createBuiltinCommand, duplicate, options, status } = (client ?? {}) as Partial<IoredisInternals>;
   // A pipeline has the same functions, but no status.
   if (typeof createBuiltinCommand !== "function" || typeof duplicate !== "function" || !options || !status)
     throw wrongClient(
       "ioredisStore needs an ioredis client (v5 or newer): ioredisStore(new Redis(url))",
       client,
     );
-  return client as Ioredis;
+  return client as IoredisInternals;
 }
 
-function ioredisConnection(client: Ioredis): Connection {
+function ioredisConnection(client: IoredisInternals): Connection {
   const isReady = () => client.status === "ready";
-  const { connectionError, rejectOnAuthError } = watchErrors(client, isReady);
+  const { connectionError, rejectOnAuthError } = watchConnectionErrors(client, isReady);
   const send = createSender(client);
   return {
     maker: "ioredisStore",
@@ -129,19 +129,19 @@ function ioredisConnection(client: Ioredis): Connection {
  * Sends commands through the client's built-in functions, which add the key prefix and pick the server. `client.call`
  * would use auto-pipelining, making each command wait for others.
  */
-function createSender(client: Ioredis): Send {
+function createSender(client: IoredisInternals): SendCommand {
   // Cache the functions, because `createBuiltinCommand` creates two new ones on every call.
-  const commandCache = new Map<string, ReturnType<Ioredis["createBuiltinCommand"]>["buffer"]>();
+  const commandCache = new Map<string, ReturnType<IoredisInternals["createBuiltinCommand"]>["buffer"]>();
   return ([name = "", ...args]) => {
     const commandFn = commandCache.get(name) ?? client.createBuiltinCommand(name.toLowerCase()).buffer;
     commandCache.set(name, commandFn);
-    return (commandFn.apply(client, args) as Promise<unknown>).then(decode);
+    return (commandFn.apply(client, args) as Promise<unknown>).then(decodeReply);
   };
 }
 
 /** Uses a pipeline because, after a dropped connection, ioredis resends either all of it or none of it. */
 async function sendBatch(
-  client: Ioredis,
+  client: IoredisInternals,
   commands: readonly (readonly string[])[],
 ): Promise<PromiseSettledResult<unknown>[]> {
   const pipeline = client.pipeline();
@@ -149,7 +149,7 @@ async function sendBatch(
     client.createBuiltinCommand(name.toLowerCase()).buffer.call(pipeline, ...args);
   const results = await pipeline.exec();
   return results.map(([reason, reply]) =>
-    reason ? { status: "rejected", reason } : { status: "fulfilled", value: decode(reply) },
+    reason ? { status: "rejected", reason } : { status: "fulfilled", value: decodeReply(reply) },
   );
 }
 
@@ -157,13 +157,13 @@ async function sendBatch(
  * Decodes buffers to strings, and converts strings to numbers. Text always arrives as a buffer, so a string in the
  * reply must be a number from a client with `stringNumbers` enabled.
  */
-function decode(reply: unknown): unknown {
-  if (Array.isArray(reply)) return reply.map(decode);
+function decodeReply(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(decodeReply);
   if (typeof reply === "string") return Number(reply);
   return reply instanceof Uint8Array ? reply.toString() : reply;
 }
 
-async function listMasters(cluster: IoredisCluster): Promise<Send[]> {
+async function listMasters(cluster: IoredisCluster): Promise<SendCommand[]> {
   const masters = (await listReadyMasters(cluster)).map((node) => {
     const { host, port } = node.options;
     return { address: `${host}:${port}`, send: createSender(node) };
@@ -187,11 +187,11 @@ const SUBSCRIBER_OPTIONS = {
 
 /** In a cluster, any master works because messages are broadcast to all nodes. */
 async function openIoredisSubscriber(
-  client: Ioredis,
+  client: IoredisInternals,
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
   const nodes = client.isCluster ? await listReadyMasters(client as IoredisCluster) : [client as IoredisNode];
-  const connection = await tryServers(nodes, connect);
+  const connection = await tryServers(nodes, openSubscriberConnection);
   connection.on("close", onClose);
   connection.on("message", onMessage as never);
   return {
@@ -201,7 +201,7 @@ async function openIoredisSubscriber(
   };
 }
 
-async function connect(node: IoredisNode): Promise<IoredisNode> {
+async function openSubscriberConnection(node: IoredisNode): Promise<IoredisNode> {
   const connection = node.duplicate(SUBSCRIBER_OPTIONS);
   // Without this listener, ioredis writes errors to the console.
   connection.on("error", () => {});

@@ -1,6 +1,6 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import type { Connection, Send, SendBatch } from "../store/connection.ts";
-import { watchErrors } from "../store/connection-errors.ts";
+import type { Connection, SendBatch, SendCommand } from "../store/connection.ts";
+import { watchConnectionErrors } from "../store/connection-errors.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
@@ -69,23 +69,23 @@ interface NodeRedisPool extends NodeRedisClient {
   execute<T>(fn: (client: NodeRedisNode) => T | Promise<T>): Promise<T>;
 }
 
-interface Master {
+interface MasterAddress {
   readonly host: string;
   readonly port: number;
 }
 
 interface NodeRedisCluster extends NodeRedisClient {
-  readonly masters: readonly Master[];
-  nodeClient(master: Master): Promise<NodeRedisNode> | NodeRedisNode;
+  readonly masters: readonly MasterAddress[];
+  nodeClient(master: MasterAddress): Promise<NodeRedisNode> | NodeRedisNode;
 }
 
 interface ClientAdapter {
   /** Does not add the key prefix. */
-  readonly send: Send;
+  readonly send: SendCommand;
   /** See {@link Connection}. */
   readonly sendBatch: SendBatch | string;
   /** Clusters only. */
-  masters?(): Promise<readonly Send[]>;
+  masters?(): Promise<readonly SendCommand[]>;
   /** Opens a subscriber connection. Sentinel clients have no connection to duplicate, so their waiters poll. */
   connect?(): Promise<NodeRedisNode>;
 }
@@ -117,7 +117,7 @@ function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): C
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
   const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
   const isReady = () => (client as { isReady?: boolean }).isReady !== false;
-  const { connectionError, rejectOnAuthError } = watchErrors(client, isReady);
+  const { connectionError, rejectOnAuthError } = watchConnectionErrors(client, isReady);
   return {
     maker: "nodeRedisStore",
     host: socket?.host,
@@ -129,12 +129,12 @@ function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): C
         ? undefined
         : "the client is not connected: await client.connect() first, and close it after the last release.",
     connectionError,
-    send: (command, signal) => rejectOnAuthError(send(withPrefix(keyPrefix, command), signal)),
+    send: (command, signal) => rejectOnAuthError(send(withKeyPrefix(keyPrefix, command), signal)),
     sendBatch:
       typeof sendBatch === "string"
         ? sendBatch
-        : ([script = [], ...others], signal) =>
-            rejectOnAuthError(sendBatch([withPrefix(keyPrefix, script), ...others], signal)),
+        : ([script = [], ...otherCommands], signal) =>
+            rejectOnAuthError(sendBatch([withKeyPrefix(keyPrefix, script), ...otherCommands], signal)),
     masters: masters ?? (async () => [send]),
     ...(connect && { openSubscriber: (events) => openNodeRedisSubscriber(connect, events) }),
   };
@@ -149,24 +149,29 @@ function createCommandOptions(signal: () => AbortSignal, chainId?: symbol): Comm
 }
 
 function clusterAdapter(cluster: NodeRedisCluster): ClientAdapter {
-  const sendTo =
-    (master: Master): Send =>
+  const senderForMaster =
+    (master: MasterAddress): SendCommand =>
     async (command, signal) =>
       (await cluster.nodeClient(master)).sendCommand(command, createCommandOptions(signal));
-  const formatAddress = ({ host, port }: Master) => `${host}:${port}`;
+  const formatAddress = ({ host, port }: MasterAddress) => `${host}:${port}`;
   return {
     send(command, signal) {
       const [, , keyCount, firstKey] = command;
       if (keyCount !== "0")
         return cluster.sendCommand(firstKey, false, command, createCommandOptions(signal));
       // A keyless script may write, so don't let the client route it to a read-only replica.
-      return sendTo(cluster.masters[0] as Master)(command, signal);
+      return senderForMaster(cluster.masters[0] as MasterAddress)(command, signal);
     },
     sendBatch: multipleConnectionsReason("createCluster"),
     masters: async () =>
-      [...cluster.masters].sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1)).map(sendTo),
+      [...cluster.masters]
+        .sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
+        .map(senderForMaster),
     // Any master works because messages are broadcast to all nodes.
-    connect: () => tryServers(cluster.masters, async (master) => connect(await cluster.nodeClient(master))),
+    connect: () =>
+      tryServers(cluster.masters, async (master) =>
+        openSubscriberConnection(await cluster.nodeClient(master)),
+      ),
   };
 }
 
@@ -181,7 +186,7 @@ function singleServerAdapter(client: NodeRedisClient, execute: NodeRedisPool["ex
         Promise.allSettled(commands.map((command) => node.sendCommand(command, chainOptions))),
       );
     },
-    connect: async () => connect(await execute((node) => node)),
+    connect: async () => openSubscriberConnection(await execute((node) => node)),
   };
 }
 
@@ -190,10 +195,10 @@ function multipleConnectionsReason(factoryName: string): string {
 }
 
 /** Adds the client's key prefix, since `sendCommand` does not. */
-function withPrefix(keyPrefix: string, command: readonly string[]): readonly string[] {
+function withKeyPrefix(keyPrefix: string, command: readonly string[]): readonly string[] {
   if (keyPrefix === "") return command;
-  const end = 3 + Number(command[2]);
-  return command.map((part, i) => (i > 2 && i < end ? keyPrefix + part : part));
+  const keysEndIndex = 3 + Number(command[2]);
+  return command.map((arg, i) => (i > 2 && i < keysEndIndex ? keyPrefix + arg : arg));
 }
 
 async function openNodeRedisSubscriber(
@@ -214,7 +219,7 @@ async function openNodeRedisSubscriber(
   };
 }
 
-async function connect(client: NodeRedisNode): Promise<NodeRedisNode> {
+async function openSubscriberConnection(client: NodeRedisNode): Promise<NodeRedisNode> {
   const connection = client.duplicate({
     socket: { ...client.options?.socket, reconnectStrategy: false },
     clientSideCache: undefined,

@@ -1,5 +1,5 @@
 /** An ioredis or node-redis client. */
-interface Emitter {
+interface ClientEmitter {
   /** Node's table of the emitter's listeners. */
   readonly _events?: object;
   on(event: string | symbol, listener: (error: unknown) => void): unknown;
@@ -23,36 +23,36 @@ interface ConnectionErrors {
   rejectOnAuthError<T>(reply: Promise<T>): Promise<T>;
 }
 
-const watchers = new WeakMap<object, ErrorWatcher>();
+const watchersByClient = new WeakMap<object, ErrorWatcher>();
 
 /**
  * Tracks connection errors so that they can be reported. Without this, callers would see only timeouts, because a
  * client queues commands while it reconnects.
  */
-export function watchErrors(client: object, isReady: () => boolean): ConnectionErrors {
-  const emitter = client as Emitter;
+export function watchConnectionErrors(client: object, isReady: () => boolean): ConnectionErrors {
+  const emitter = client as ClientEmitter;
   // An app may create a view of its client per request, as with node-redis's `withAbortSignal`. Each view is a new
   // object, but they all share one table of listeners.
-  const key = emitter._events ?? emitter;
-  const watcher = watchers.get(key) ?? createWatcher(emitter);
-  watchers.set(key, watcher);
+  const watcherKey = emitter._events ?? emitter;
+  const watcher = watchersByClient.get(watcherKey) ?? createErrorWatcher(emitter);
+  watchersByClient.set(watcherKey, watcher);
   return {
     connectionError: () => (isReady() ? undefined : watcher.latest),
     rejectOnAuthError: (reply) => (isReady() ? reply : watcher.failFast(reply)),
   };
 }
 
-function createWatcher(client: Emitter): ErrorWatcher {
-  const pendingRejects = new Set<(reason: unknown) => void>();
+function createErrorWatcher(client: ClientEmitter): ErrorWatcher {
+  const pendingRejectCallbacks = new Set<(reason: unknown) => void>();
   const watcher: ErrorWatcher = {
     latest: undefined,
     failFast: (reply) =>
       new Promise((resolve, reject) => {
-        if (pendingRejects.size === 0) client.on("error", onError);
-        pendingRejects.add(reject);
+        if (pendingRejectCallbacks.size === 0) client.on("error", onError);
+        pendingRejectCallbacks.add(reject);
         const onSettled = () => {
-          pendingRejects.delete(reject);
-          if (pendingRejects.size === 0) client.off("error", onError);
+          pendingRejectCallbacks.delete(reject);
+          if (pendingRejectCallbacks.size === 0) client.off("error", onError);
         };
         reply.finally(onSettled).then(resolve, reject);
       }),
@@ -60,22 +60,24 @@ function createWatcher(client: Emitter): ErrorWatcher {
 
   /** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
   function recordError(error: unknown): void {
-    const reason = unwrapNodeError(error);
+    const reason = unwrapClusterError(error);
     if (typeof reason?.code === "string" && !("command" in reason)) watcher.latest = reason;
   }
 
   function onError(error: unknown): void {
     recordError(error);
-    const reason = unwrapNodeError(error);
+    const reason = unwrapClusterError(error);
     if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
-      for (const rejectPending of pendingRejects) rejectPending(reason);
+      for (const rejectCommand of pendingRejectCallbacks) rejectCommand(reason);
   }
 
   client.on("ready", () => (watcher.latest = undefined));
   // Unlike an `error` listener, `errorMonitor` doesn't mark errors as handled. Load it at runtime, because importing
   // `node:events` would break bundles for runtimes other than Node.
-  const monitor = (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:events")?.errorMonitor;
-  if (monitor) client.on(monitor, recordError);
+  const errorMonitorSymbol = (globalThis as NodeGlobals).process?.getBuiltinModule?.(
+    "node:events",
+  )?.errorMonitor;
+  if (errorMonitorSymbol) client.on(errorMonitorSymbol, recordError);
   return watcher;
 }
 
@@ -83,6 +85,6 @@ interface NodeGlobals {
   readonly process?: { getBuiltinModule?(id: "node:events"): { readonly errorMonitor?: symbol } | undefined };
 }
 
-function unwrapNodeError(error: unknown): (Error & { readonly code?: unknown }) | undefined {
+function unwrapClusterError(error: unknown): (Error & { readonly code?: unknown }) | undefined {
   return ((error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error) as Error | undefined;
 }

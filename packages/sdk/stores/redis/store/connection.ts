@@ -6,7 +6,7 @@ import type { OpenSubscriber } from "./subscriber.ts";
  * Sends a command and returns the reply, modifying neither. Call `signal()` to get the signal that aborts waiting for
  * the reply.
  */
-export type Send = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
+export type SendCommand = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
 
 /** Sends commands back to back on one connection and returns the outcome of each. */
 export type SendBatch = (
@@ -29,13 +29,13 @@ export interface Connection {
   /** Why the client can't connect, if it's disconnected and has reported a reason. */
   connectionError(): Error | undefined;
   /** Sends a command to the server that owns its first key, or to any master if it has no keys. */
-  readonly send: Send;
+  readonly send: SendCommand;
   /**
    * Sends commands to the server that owns the first command's key. If unsupported, this is a string explaining why.
    */
   readonly sendBatch: SendBatch | string;
   /** Returns all masters in a stable order, or an empty list if they aren't known yet. */
-  masters(): Promise<readonly Send[]>;
+  masters(): Promise<readonly SendCommand[]>;
   /** Opens a second connection for subscriptions, if supported. */
   readonly openSubscriber?: OpenSubscriber;
 }
@@ -48,7 +48,7 @@ export function slotOf({ keyPrefix }: Connection, key: string): number {
  * Rejects a key prefix with `{}` on a cluster. Redis would ignore any hash tag after the empty braces, so a lock's keys
  * would be spread across slots.
  */
-export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
+export function checkKeyPrefix({ maker, keyPrefix, isCluster }: Connection): void {
   const braceIndex = keyPrefix.indexOf("{");
   if (isCluster && braceIndex >= 0 && keyPrefix[braceIndex + 1] === "}")
     throw new HoldfastError(
@@ -59,10 +59,10 @@ export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
 
 /** Rejects a guarded write whose keys span multiple slots. A lock's own keys always share a slot. */
 export function checkSameSlot(connection: Connection, keys: readonly string[]): void {
-  const [first, ...others] = keys;
-  if (first === undefined || !connection.isCluster) return;
-  const slot = slotOf(connection, first);
-  if (others.some((key) => slotOf(connection, key) !== slot))
+  const [firstKey, ...otherKeys] = keys;
+  if (firstKey === undefined || !connection.isCluster) return;
+  const slot = slotOf(connection, firstKey);
+  if (otherKeys.some((key) => slotOf(connection, key) !== slot))
     throw new HoldfastError(
       "invalid-argument",
       `${connection.maker}: the script's keys span multiple cluster slots; if you use a keyPrefix, a guarded key needs a hash tag, such as {invoice:42}.`,

@@ -1,7 +1,7 @@
 import { connectionFailedMessage } from "../../../core/store/fetch-failure.ts";
 import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
-import { isStoppedError } from "../../../core/store/server-error.ts";
-import type { Connection, Send } from "./connection.ts";
+import { isDatabaseStoppedError } from "../../../core/store/server-error.ts";
+import type { Connection, SendCommand } from "./connection.ts";
 
 /**
  * Sends commands through the client. The client may queue a command and send it after the attempt has timed out, but
@@ -11,18 +11,18 @@ import type { Connection, Send } from "./connection.ts";
  */
 export function createTransportSend(
   connection: Connection,
-  sendSingle: Send = connection.send,
+  sendSingle: SendCommand = connection.send,
 ): Transport["send"] {
   const { sendBatch } = connection;
   return async (commands, signal) => {
     try {
       if (commands.length === 1 || typeof sendBatch === "string")
-        return [decode(await sendSingle(commands[0] ?? [], signal))];
-      const settled = await sendBatch(commands, signal);
-      return settled.map((result) =>
+        return [decodeReply(await sendSingle(commands[0] ?? [], signal))];
+      const settledReplies = await sendBatch(commands, signal);
+      return settledReplies.map((result) =>
         result.status === "rejected"
           ? decodeError(connection, result.reason, commands)
-          : decode(result.value),
+          : decodeReply(result.value),
       );
     } catch (error) {
       return [decodeError(connection, error, commands)];
@@ -30,7 +30,7 @@ export function createTransportSend(
   };
 }
 
-function decode(reply: unknown): SendOutcome {
+function decodeReply(reply: unknown): SendOutcome {
   return isReply(reply) ? { result: reply } : UNEXPECTED_REPLY;
 }
 
@@ -62,7 +62,7 @@ function decodeError(
   if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", CLUSTER_UNSUPPORTED_MESSAGE);
   // The server's reply to a long command sent before authentication.
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
-  if (ERROR_CODE_PATTERN.test(message) || isStoppedError(message)) return { error: message };
+  if (ERROR_CODE_PATTERN.test(message) || isDatabaseStoppedError(message)) return { error: message };
   if (message === "Command timed out") return { retry: "timeout", text: "the client's command timed out" };
   return { retry: "network", text: connectionFailedMessage(String(code), error as Error, commands.flat()) };
 }

@@ -16,83 +16,83 @@ export interface SubscriberEvents {
 
 export type OpenSubscriber = (events: SubscriberEvents) => Promise<Subscriber>;
 
-interface Channel {
+interface ChannelSubscription {
   readonly subscribed: Promise<unknown>;
   readonly listeners: Set<{ onMessage(message: string): void; end(): void }>;
 }
 
 interface SharedConnection {
   readonly subscriber: Promise<Subscriber>;
-  readonly channels: Map<string, Channel>;
+  readonly channels: Map<string, ChannelSubscription>;
 }
 
 /** Shares one connection among a store's subscriptions. It opens with the first and closes after the last. */
 export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
-  let current: SharedConnection | undefined;
+  let currentConnection: SharedConnection | undefined;
 
-  function open(): SharedConnection {
+  function openConnection(): SharedConnection {
     const channels: SharedConnection["channels"] = new Map();
     const subscriber = openSubscriber({
-      onMessage(name, message) {
-        for (const listener of [...(channels.get(name)?.listeners ?? [])]) listener.onMessage(message);
+      onMessage(channelName, message) {
+        for (const listener of [...(channels.get(channelName)?.listeners ?? [])]) listener.onMessage(message);
       },
       onClose() {
-        if (current === shared) current = undefined;
+        if (currentConnection === newConnection) currentConnection = undefined;
         for (const { listeners } of [...channels.values()]) for (const { end } of [...listeners]) end();
       },
     });
     subscriber.catch(() => {});
-    const shared = { subscriber, channels };
-    return shared;
+    const newConnection = { subscriber, channels };
+    return newConnection;
   }
 
-  function joinChannel({ subscriber, channels }: SharedConnection, name: string): Channel {
-    const existing = channels.get(name);
-    if (existing) return existing;
-    const subscribed = subscriber.then((client) => client.subscribe(name));
+  function joinChannel({ subscriber, channels }: SharedConnection, channelName: string): ChannelSubscription {
+    const existingChannel = channels.get(channelName);
+    if (existingChannel) return existingChannel;
+    const subscribed = subscriber.then((client) => client.subscribe(channelName));
     subscribed.catch(() => {});
     const channel = { subscribed, listeners: new Set<never>() };
-    channels.set(name, channel);
+    channels.set(channelName, channel);
     return channel;
   }
 
-  function leaveChannel(connection: SharedConnection, name: string): void {
+  function leaveChannel(connection: SharedConnection, channelName: string): void {
     const { subscriber, channels } = connection;
-    channels.delete(name);
+    channels.delete(channelName);
     if (channels.size > 0) {
-      subscriber.then((client) => client.unsubscribe(name)).catch(() => {});
+      subscriber.then((client) => client.unsubscribe(channelName)).catch(() => {});
       return;
     }
-    if (current === connection) current = undefined;
+    if (currentConnection === connection) currentConnection = undefined;
     subscriber.then((client) => client.close()).catch(() => {});
   }
 
-  return (name, { ready, heard }, signal) =>
+  return (channelName, { ready, heard }, signal) =>
     new Promise<void>((resolve) => {
-      current ??= open();
-      const connection = current;
-      const channel = joinChannel(connection, name);
-      const end = () => {
+      currentConnection ??= openConnection();
+      const connection = currentConnection;
+      const channel = joinChannel(connection, channelName);
+      const endListening = () => {
         if (channel.listeners.delete(listener) && channel.listeners.size === 0)
-          leaveChannel(connection, name);
+          leaveChannel(connection, channelName);
         resolve();
       };
-      const listener = { onMessage: heard, end };
+      const listener = { onMessage: heard, end: endListening };
       channel.listeners.add(listener);
-      signal.addEventListener("abort", end, { once: true });
-      channel.subscribed.then(ready, end);
+      signal.addEventListener("abort", endListening, { once: true });
+      channel.subscribed.then(ready, endListening);
     });
 }
 
 export async function tryServers<Server, T>(
   servers: readonly Server[],
-  attempt: (server: Server) => Promise<T>,
+  connectTo: (server: Server) => Promise<T>,
 ): Promise<T> {
-  const start = Math.floor(Math.random() * servers.length);
+  const startIndex = Math.floor(Math.random() * servers.length);
   let lastError: unknown = new Error("no server is available");
   for (let i = 0; i < servers.length; i++)
     try {
-      return await attempt(servers[(start + i) % servers.length] as Server);
+      return await connectTo(servers[(startIndex + i) % servers.length] as Server);
     } catch (error) {
       lastError = error;
     }

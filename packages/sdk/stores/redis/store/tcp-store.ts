@@ -6,7 +6,7 @@ import {
   type StoreTiming,
   serverError,
 } from "../../../core/store/index.ts";
-import { type Connection, checkPrefix, checkSameSlot, type Send, slotOf } from "./connection.ts";
+import { type Connection, checkKeyPrefix, checkSameSlot, type SendCommand, slotOf } from "./connection.ts";
 import { createTransportSend, unusableClientError } from "./send.ts";
 import { shareSubscriber } from "./subscriber.ts";
 
@@ -23,7 +23,7 @@ function addressOf({ host, port }: Connection): string | undefined {
 
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const { maker, openSubscriber, sendBatch } = connection;
-  checkPrefix(connection);
+  checkKeyPrefix(connection);
   const store = createStore(
     {
       maker,
@@ -39,19 +39,19 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
         // The cursor format is "master.cursor" because cluster masters are scanned sequentially.
         async scan(cursor, pattern, count, options = {}) {
           const { keyPrefix } = connection;
-          const [firstPart = "0", secondPart] = cursor.split(".");
-          const masterIndex = secondPart === undefined ? 0 : Number(firstPart);
+          const [cursorHead = "0", cursorTail] = cursor.split(".");
+          const masterIndex = cursorTail === undefined ? 0 : Number(cursorHead);
           let isLastMaster = false;
-          const sendToMaster: Send = async (command, signal) => {
+          const sendToMaster: SendCommand = async (command, signal) => {
             const masters = await connection.masters();
             if (masters.length === 0) throw new Error("the client is still connecting");
             isLastMaster = masterIndex + 1 >= masters.length;
             return masters[masterIndex]?.(command, signal) ?? ["0", []];
           };
-          const match = keyPrefix.replace(/[*?[\]\\]/g, "\\$&") + pattern;
-          const command = ["SCAN", secondPart ?? firstPart, "MATCH", match, "COUNT", String(count)];
+          const matchPattern = keyPrefix.replace(/[*?[\]\\]/g, "\\$&") + pattern;
+          const command = ["SCAN", cursorTail ?? cursorHead, "MATCH", matchPattern, "COUNT", String(count)];
           const reply = await sendCommand(command, options, createTransportSend(connection, sendToMaster));
-          if ("error" in reply) throw serverError("list", reply.error, [match]);
+          if ("error" in reply) throw serverError("list", reply.error, [matchPattern]);
           const [nextNodeCursor, keys] = reply.result as readonly [string, readonly string[]];
           const nextCursor =
             nextNodeCursor === "0" ? `${masterIndex + 1}.0` : `${masterIndex}.${nextNodeCursor}`;

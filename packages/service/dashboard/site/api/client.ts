@@ -1,7 +1,7 @@
 import type { ProblemBody } from "../../../protocol/index.ts";
 import { syncClock } from "./clock.ts";
 
-const TIMEOUT_MS = 15_000;
+const REQUEST_TIMEOUT_MS = 15_000;
 
 /** Sent with every request. The key goes in a header because URLs end up in browser history and logs. */
 export interface Credentials {
@@ -33,7 +33,7 @@ export class ApiError extends Error {
   }
 }
 
-export type Query = Readonly<Record<string, string | number | undefined>>;
+export type QueryParams = Readonly<Record<string, string | number | undefined>>;
 
 export class Api {
   readonly #headers: Record<string, string>;
@@ -46,7 +46,7 @@ export class Api {
     this.#onUnauthorized = onUnauthorized;
   }
 
-  async get<T extends object>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
+  async get<T extends object>(path: string, query: QueryParams = {}, signal?: AbortSignal): Promise<T> {
     const requestedAt = Date.now();
     const body = await readJson<T>(
       await this.#fetch(withQuery(path, query), { signal: withTimeout(signal) }),
@@ -67,7 +67,7 @@ export class Api {
   }
 
   /** Opens a stream of server-sent events. `EventSource` cannot send the key. */
-  async open(path: string, query: Query, lastEventId: string, signal: AbortSignal): Promise<Response> {
+  async open(path: string, query: QueryParams, lastEventId: string, signal: AbortSignal): Promise<Response> {
     return this.#fetch(withQuery(path, query), {
       signal,
       headers: {
@@ -97,7 +97,7 @@ export class Api {
     // The service never redirects or returns HTML, so this came from a proxy.
     if (response.type === "opaqueredirect" || (response.ok && isHtml)) throw proxySignInError();
     if (response.ok) return response;
-    const error = await toError(response);
+    const error = await toApiError(response);
     if (error.code === "unknown" && (error.status === 401 || error.status === 403)) throw proxySignInError();
     if (error.status === 401) this.#onUnauthorized(error);
     throw error;
@@ -123,9 +123,9 @@ function proxySignInError(): ApiError {
 const UNSAFE_PATH_SEGMENT = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
 export function buildPath(kind: "locks" | "jobs", name: string): string {
-  const encoded = encodeURIComponent(name);
-  if (!UNSAFE_PATH_SEGMENT.test(name)) return `/v1/${kind}/${encoded}`;
-  return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encoded}`;
+  const encodedName = encodeURIComponent(name);
+  if (!UNSAFE_PATH_SEGMENT.test(name)) return `/v1/${kind}/${encodedName}`;
+  return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encodedName}`;
 }
 
 async function readJson<T>(response: Response): Promise<T> {
@@ -136,7 +136,7 @@ async function readJson<T>(response: Response): Promise<T> {
   }
 }
 
-function withQuery(path: string, query: Query): string {
+function withQuery(path: string, query: QueryParams): string {
   const parameters = new URLSearchParams();
   for (const [name, value] of Object.entries(query))
     if (value !== undefined && value !== "") parameters.set(name, String(value));
@@ -146,16 +146,26 @@ function withQuery(path: string, query: Query): string {
 function withTimeout(signal?: AbortSignal): AbortSignal {
   // Use a timer instead of `AbortSignal.timeout`. That signal can be garbage-collected before it fires if only
   // `AbortSignal.any` references it.
-  const timeout = new AbortController();
-  setTimeout(() => timeout.abort(new DOMException("signal timed out", "TimeoutError")), TIMEOUT_MS);
-  return signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
+  const timeoutController = new AbortController();
+  setTimeout(
+    () => timeoutController.abort(new DOMException("signal timed out", "TimeoutError")),
+    REQUEST_TIMEOUT_MS,
+  );
+  return signal === undefined
+    ? timeoutController.signal
+    : AbortSignal.any([signal, timeoutController.signal]);
 }
 
-async function toError(response: Response): Promise<ApiError> {
-  const seconds = Number(response.headers.get("retry-after") ?? Number.NaN);
-  const retryAfterMs = Number.isFinite(seconds) ? seconds * 1000 : undefined;
+async function toApiError(response: Response): Promise<ApiError> {
+  const retryAfterSeconds = Number(response.headers.get("retry-after") ?? Number.NaN);
+  const retryAfterMs = Number.isFinite(retryAfterSeconds) ? retryAfterSeconds * 1000 : undefined;
   const problem = (await response.json().catch(() => null)) as Partial<ProblemBody> | null;
   const problemText = problem?.detail ?? problem?.title ?? `The service returned HTTP ${response.status}.`;
-  const fields = (problem?.errors ?? []).map(({ field, detail }) => ` ${field} ${detail}.`).join("");
-  return new ApiError(response.status, problem?.code ?? "unknown", `${problemText}${fields}`, retryAfterMs);
+  const fieldErrorsText = (problem?.errors ?? []).map(({ field, detail }) => ` ${field} ${detail}.`).join("");
+  return new ApiError(
+    response.status,
+    problem?.code ?? "unknown",
+    `${problemText}${fieldErrorsText}`,
+    retryAfterMs,
+  );
 }

@@ -4,14 +4,14 @@ import { type Signal, signal } from "@preact/signals";
 
 const TICK_MS = 1000;
 
-let offsetMs = 0;
+let clockOffsetMs = 0;
 let bestRoundTripMs = Number.POSITIVE_INFINITY;
 
 /** The service's current time. Updated every second while the page is visible. */
 export const now: Signal<number> = signal(Date.now());
 
 function serviceNow(): number {
-  return Date.now() + offsetMs;
+  return Date.now() + clockOffsetMs;
 }
 
 interface TimestampedResponse {
@@ -31,7 +31,7 @@ export function syncClock(
   const receivedAt = Date.now();
   if (serverTime === undefined || receivedAt - requestedAt > bestRoundTripMs) return;
   bestRoundTripMs = receivedAt - requestedAt;
-  offsetMs = serverTime - (requestedAt + receivedAt) / 2;
+  clockOffsetMs = serverTime - (requestedAt + receivedAt) / 2;
   now.value = serviceNow();
 }
 

@@ -7,23 +7,25 @@ import { FormDialog } from "./dialog.tsx";
 import { formatAge, pluralize } from "./format.ts";
 import { HolderLabel, SafeText } from "./text.tsx";
 
-interface Props {
+interface ForceReleaseDialogProps {
   readonly session: Session;
   readonly lock: InspectionBody;
   /** The holder to revoke. If omitted, all displayed holders are revoked. */
   readonly holder?: InspectionBody["holders"][number] | undefined;
   readonly onClose: () => void;
-  readonly onBroken: (message: string) => void;
+  readonly onReleased: (message: string) => void;
 }
 
 /** Revokes only the displayed leases, so anyone who acquires the lock while the user types isn't affected. */
-export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props) {
-  const { current: selected } = useRef(holder === undefined ? lock.holders : [holder]);
-  const stillHeld = selected.filter(({ hash }) => lock.holders.some((other) => other.hash === hash));
+export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased }: ForceReleaseDialogProps) {
+  const { current: selectedLeases } = useRef(holder === undefined ? lock.holders : [holder]);
+  const activeLeases = selectedLeases.filter(({ hash }) =>
+    lock.holders.some((currentHolder) => currentHolder.hash === hash),
+  );
   const forceRelease = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();
     let releasedCount = 0;
-    for (const { hash } of selected) {
+    for (const { hash } of selectedLeases) {
       const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
         // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
         attemptId: `break:${hash}`,
@@ -32,14 +34,14 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
       });
       if (broken) releasedCount += 1;
     }
-    onBroken(describeResult(releasedCount, selected.length, holder === undefined));
+    onReleased(describeResult(releasedCount, selectedLeases.length, holder === undefined));
   };
   return (
     <FormDialog
       title={holder === undefined ? "Force-release this lock?" : "Force-release this holder's lease?"}
       submitLabel={holder === undefined ? "Force release" : "Release lease"}
       danger
-      disabled={stillHeld.length === 0}
+      disabled={activeLeases.length === 0}
       send={forceRelease}
       onClose={onClose}
     >
@@ -47,24 +49,27 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
         <SafeText value={lock.name} title={false} />
       </p>
       <ul class="scroll">
-        {selected.map((lease) => (
+        {selectedLeases.map((lease) => (
           <li key={lease.hash}>
             <HolderLabel {...lease} />{" "}
             <span class="muted">
-              {stillHeld.includes(lease) ? `for ${formatAge(now.value - lease.since)}` : "no longer a holder"}
+              {activeLeases.includes(lease)
+                ? `for ${formatAge(now.value - lease.since)}`
+                : "no longer a holder"}
             </span>
           </li>
         ))}
       </ul>
-      {stillHeld.length === 0 ? (
+      {activeLeases.length === 0 ? (
         <p class="notice" data-tone="warn" role="alert">
-          {selected.length === 1 ? "This lease has" : "These leases have"} already ended, so there is nothing
-          to release. {lock.held && "The lock has another holder. Close this dialog to see the holder."}
+          {selectedLeases.length === 1 ? "This lease has" : "These leases have"} already ended, so there is
+          nothing to release.{" "}
+          {lock.held && "The lock has another holder. Close this dialog to see the holder."}
         </p>
       ) : (
         <p>
-          {selected.length === 1 ? "This holder" : "These holders"} won't find out until their next request,
-          and may keep running until then. Only writes that check the fencing token are safe.
+          {selectedLeases.length === 1 ? "This holder" : "These holders"} won't find out until their next
+          request, and may keep running until then. Only writes that check the fencing token are safe.
           {lock.waiting > 0 && " The next waiter acquires the lock immediately."}
         </p>
       )}

@@ -14,45 +14,50 @@ const TICK_STEPS_MS = [
   ...[1, 2, 7, 14, 30, 90, 365].map((count) => count * DAY),
 ];
 
-const MAX_STEPS = 6;
+const MAX_TICK_INTERVALS = 6;
 
-function ticks(from: number, to: number): number[] {
-  const step = TICK_STEPS_MS.find((candidate) => (to - from) / candidate <= MAX_STEPS) ?? to - from;
-  const first = Math.ceil(from / step);
-  return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, index) => (first + index) * step);
+function computeTicks(rangeStart: number, rangeEnd: number): number[] {
+  const tickStep =
+    TICK_STEPS_MS.find((candidate) => (rangeEnd - rangeStart) / candidate <= MAX_TICK_INTERVALS) ??
+    rangeEnd - rangeStart;
+  const firstTickIndex = Math.ceil(rangeStart / tickStep);
+  return Array.from(
+    { length: Math.floor(rangeEnd / tickStep) - firstTickIndex + 1 },
+    (_, index) => (firstTickIndex + index) * tickStep,
+  );
 }
 
-interface Props {
+interface ChartProps {
   /** Screen readers skip charts without a label. */
   readonly label?: string;
   readonly from: number;
   readonly to: number;
   /** The y-axis, from 0 to `max`. If omitted, the chart is as tall as its children. */
-  readonly values?: { readonly max: number; readonly format: (value: number) => string };
+  readonly yAxis?: { readonly max: number; readonly format: (value: number) => string };
   /** Each child sets its horizontal position with the CSS variable `--x` (0 to 1), and its tooltip with `data-tip`. */
   readonly children: ComponentChildren;
 }
 
-export function Chart({ label, from, to, values, children }: Props) {
+export function Chart({ label, from, to, yAxis, children }: ChartProps) {
   const timeZoneOffsetMs = new Date(to).getTimezoneOffset() * MINUTE;
   return (
     <div
-      class={values ? "chart high" : "chart"}
+      class={yAxis ? "chart high" : "chart"}
       {...(label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label })}
     >
-      {values &&
-        ticks(0, values.max).map((value) => (
-          <div class="value" style={{ bottom: `${(100 * value) / values.max}%` }} key={`value ${value}`}>
-            <span>{values.format(value)}</span>
+      {yAxis &&
+        computeTicks(0, yAxis.max).map((value) => (
+          <div class="value" style={{ bottom: `${(100 * value) / yAxis.max}%` }} key={`value ${value}`}>
+            <span>{yAxis.format(value)}</span>
           </div>
         ))}
-      {ticks(from - timeZoneOffsetMs, to - timeZoneOffsetMs).map((local) => (
+      {computeTicks(from - timeZoneOffsetMs, to - timeZoneOffsetMs).map((localTime) => (
         <div
           class="tick"
-          style={{ "--x": (local + timeZoneOffsetMs - from) / (to - from) }}
-          key={`time ${local}`}
+          style={{ "--x": (localTime + timeZoneOffsetMs - from) / (to - from) }}
+          key={`time ${localTime}`}
         >
-          <span>{formatTime(local + timeZoneOffsetMs)}</span>
+          <span>{formatTime(localTime + timeZoneOffsetMs)}</span>
         </div>
       ))}
       {children}

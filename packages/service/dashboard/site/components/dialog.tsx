@@ -23,7 +23,7 @@ export function useFormSubmit(send: (form: FormData) => Promise<void>) {
   return { errorMessage: errorMessage.value, busy: busy.value, submit };
 }
 
-interface Props {
+interface FormDialogProps {
   readonly title: string;
   /** The submit button's label. If undefined, the dialog can only be closed. */
   readonly submitLabel: string | undefined;
@@ -37,17 +37,25 @@ interface Props {
 }
 
 /** The browser traps focus in the dialog and restores it when the dialog closes. */
-export function FormDialog(props: Props) {
-  const { title, submitLabel, leave = "Cancel", danger, disabled = false, onClose, children } = props;
+export function FormDialog(props: FormDialogProps) {
+  const {
+    title,
+    submitLabel,
+    leave: closeLabel = "Cancel",
+    danger,
+    disabled = false,
+    onClose,
+    children,
+  } = props;
   const { errorMessage, busy, submit } = useFormSubmit(props.send);
-  const dialog = useRef<HTMLDialogElement>(null);
+  const dialogRef = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
-    const element = dialog.current;
+    const element = dialogRef.current;
     element?.showModal();
     return () => element?.close();
   }, []);
   return (
-    <dialog ref={dialog} aria-labelledby="dialog-title" onCancel={onClose}>
+    <dialog ref={dialogRef} aria-labelledby="dialog-title" onCancel={onClose}>
       <h2 id="dialog-title">{title}</h2>
       <form onSubmit={submit}>
         {children}
@@ -58,7 +66,7 @@ export function FormDialog(props: Props) {
         )}
         <div class="actions">
           <button type="button" onClick={onClose}>
-            {leave}
+            {closeLabel}
           </button>
           {submitLabel !== undefined && (
             <button type="submit" class={danger ? "danger solid" : "primary"} disabled={disabled || busy}>

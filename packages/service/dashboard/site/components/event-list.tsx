@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import type { ApiError } from "../api/client.ts";
-import { describeCounts, type EventRow, eventRows } from "../state/spans.ts";
+import { describeEventCounts, type EventRow, groupEventRows } from "../state/spans.ts";
 import { formatDuration } from "./format.ts";
 import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./primitives.tsx";
 import { HolderLabel, SafeText } from "./text.tsx";
@@ -10,14 +10,14 @@ import { AbsoluteTime, FencingToken } from "./values.tsx";
 const INITIAL_ROWS = 25;
 const FAILURE_EVENT_TYPES = new Set(["lost", "broken", "expired"]);
 
-interface Props {
+interface EventListProps {
   readonly events: readonly LockEventBody[];
   readonly error: ApiError | null;
 }
 
-export function EventList({ events, error }: Props) {
+export function EventList({ events, error }: EventListProps) {
   const { shown, showMoreButton } = useCollapsedRows(
-    eventRows(events),
+    groupEventRows(events),
     INITIAL_ROWS,
     `Show all ${events.length}`,
   );
@@ -59,7 +59,7 @@ function EventGroup({ row }: { row: EventRow }) {
     return (
       <>
         {row.map((event) => (
-          <Row event={event} key={event.id} />
+          <EventTableRow event={event} key={event.id} />
         ))}
       </>
     );
@@ -69,7 +69,7 @@ function EventGroup({ row }: { row: EventRow }) {
         <AbsoluteTime at={row[0].at} />
       </td>
       <td colSpan={5}>
-        {describeCounts(row)}{" "}
+        {describeEventCounts(row)}{" "}
         <button type="button" class="release-one" onClick={() => (isExpanded.value = true)}>
           Expand
         </button>
@@ -78,7 +78,7 @@ function EventGroup({ row }: { row: EventRow }) {
   );
 }
 
-function Row({ event }: { event: LockEventBody }) {
+function EventTableRow({ event }: { event: LockEventBody }) {
   return (
     <tr>
       <td>

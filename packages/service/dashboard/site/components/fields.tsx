@@ -29,7 +29,7 @@ export function ToggleGroup<V extends string | number>({
 
 const DEBOUNCE_MS = 250;
 
-interface SearchProps {
+interface SearchFieldProps {
   /** The `viewParams` key that this field sets. */
   readonly choice: string;
   readonly label: string;
@@ -41,8 +41,8 @@ interface SearchProps {
  * A search field that writes its value to `viewParams` when the user pauses typing. If something else, such as a link,
  * changes the value in `viewParams`, the field updates to match.
  */
-export function SearchField({ choice, label, maxLength, placeholder }: SearchProps) {
-  const paramValue = viewParams.value[choice] ?? "";
+export function SearchField({ choice: paramName, label, maxLength, placeholder }: SearchFieldProps) {
+  const paramValue = viewParams.value[paramName] ?? "";
   const inputValue = useSignal(paramValue);
   const committedValue = useRef(paramValue);
   if (committedValue.current !== paramValue) inputValue.value = committedValue.current = paramValue;
@@ -50,7 +50,7 @@ export function SearchField({ choice, label, maxLength, placeholder }: SearchPro
     if (inputValue.value === committedValue.current) return;
     const timer = setTimeout(() => {
       committedValue.current = inputValue.value;
-      setViewParams({ [choice]: inputValue.value });
+      setViewParams({ [paramName]: inputValue.value });
     }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [inputValue.value]);
@@ -59,7 +59,7 @@ export function SearchField({ choice, label, maxLength, placeholder }: SearchPro
       <span>{label}</span>
       <input
         type="search"
-        name={choice}
+        name={paramName}
         placeholder={placeholder}
         maxLength={maxLength}
         spellcheck={false}
@@ -76,8 +76,8 @@ interface Pagination {
   /** Undefined on the first page. */
   readonly from: string | undefined;
   readonly before: number;
-  forward(cursor: string | undefined): void;
-  back(): void;
+  goToNextPage(cursor: string | undefined): void;
+  goToPreviousPage(): void;
 }
 
 /** @param listKey - Identifies the list, for example by its filter. Changing it resets to the first page. */
@@ -95,8 +95,8 @@ export function usePagination(listKey: string): Pagination {
   return {
     from: cursors.value.at(-1),
     before: cursors.value.length - 1,
-    forward: (cursor) => setCursors([...cursors.value, cursor]),
-    back: () => setCursors(cursors.value.slice(0, -1)),
+    goToNextPage: (cursor) => setCursors([...cursors.value, cursor]),
+    goToPreviousPage: () => setCursors(cursors.value.slice(0, -1)),
   };
 }
 
@@ -110,10 +110,10 @@ export function Pager({ pages, cursor }: PagerProps) {
   if (cursor === undefined && pages.before === 0) return null;
   return (
     <nav class="pager" aria-label="Pagination">
-      <button type="button" disabled={pages.before === 0} onClick={pages.back}>
+      <button type="button" disabled={pages.before === 0} onClick={pages.goToPreviousPage}>
         Previous
       </button>
-      <button type="button" disabled={cursor === undefined} onClick={() => pages.forward(cursor)}>
+      <button type="button" disabled={cursor === undefined} onClick={() => pages.goToNextPage(cursor)}>
         Next
       </button>
     </nav>

@@ -5,7 +5,7 @@ import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
 import { SafeText } from "./text.tsx";
 
-interface Props {
+interface ForgetDialogProps {
   readonly session: Session;
   readonly report: ExplainedKey;
   readonly onClose: () => void;
@@ -13,21 +13,21 @@ interface Props {
 }
 
 /** Clears only the displayed attempt, so if the key runs again while the user types, the new result isn't cleared. */
-export function ForgetDialog({ session, report: { key, fence }, onClose, onResult }: Props) {
+export function ForgetDialog({ session, report: { key, fence }, onClose, onResult }: ForgetDialogProps) {
   // A stable ID makes it safe to retry after a lost response.
-  const id = useMemo(() => randomToken(systemClock), []);
-  const forget = async (form: FormData) => {
+  const requestId = useMemo(() => randomToken(systemClock), []);
+  const forgetKey = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();
     const { state } = await session.api.send<{ state: ForgetResult }>("POST", "/v1/once/forget", {
       once: key,
-      id,
+      id: requestId,
       fence,
       ...(reason !== "" && { reason }),
     });
     onResult(state);
   };
   return (
-    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={forget} onClose={onClose}>
+    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={forgetKey} onClose={onClose}>
       <p class="dialog-name">
         <SafeText value={key} title={false} />
       </p>

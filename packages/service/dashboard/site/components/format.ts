@@ -21,9 +21,9 @@ export function formatDuration(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes} min${formatRemainder(pad(seconds % 60), "s")}`;
+  if (minutes < 60) return `${minutes} min${formatRemainder(padTwoDigits(seconds % 60), "s")}`;
   const hours = Math.floor(minutes / 60);
-  if (hours < 48) return `${hours} h${formatRemainder(pad(minutes % 60), "min")}`;
+  if (hours < 48) return `${hours} h${formatRemainder(padTwoDigits(minutes % 60), "min")}`;
   return `${integerFormat.format(Math.floor(hours / 24))} d${formatRemainder(String(hours % 24), "h")}`;
 }
 
@@ -38,8 +38,8 @@ export function formatTimeLeft(ms: number): string {
 }
 
 export function formatPercent(ratio: number): string {
-  const value = ratio * 100;
-  return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)}%`;
+  const percent = ratio * 100;
+  return `${percent > 0 && percent < 10 ? percent.toFixed(1) : Math.round(percent)}%`;
 }
 
 /** The time of day, with the date unless it is today. Seconds are omitted for whole minutes. */
@@ -60,7 +60,7 @@ function formatRemainder(value: string, unit: string): string {
   return Number(value) === 0 ? "" : ` ${value} ${unit}`;
 }
 
-function pad(value: number): string {
+function padTwoDigits(value: number): string {
   return String(value).padStart(2, "0");
 }
 

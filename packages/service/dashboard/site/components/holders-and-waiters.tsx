@@ -54,14 +54,14 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
 }
 
 export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
-  const list = useAnimatedList<HTMLOListElement>();
+  const listRef = useAnimatedList<HTMLOListElement>();
   const { shown, showMoreButton } = useFirstRows([
     ...waiters.filter(({ gone }) => !gone),
     ...waiters.filter(({ gone }) => gone),
   ]);
   return (
     <>
-      <ol class="people waiters" ref={list}>
+      <ol class="people waiters" ref={listRef}>
         {shown.map((waiter) => (
           <li key={waiter.hash} data-key={waiter.hash}>
             <div class="person">
@@ -110,32 +110,32 @@ function toLabelProps<T extends { readonly metadata?: unknown }>({ metadata, ...
 }
 
 function ExtraMetadata({ metadata }: { metadata?: unknown }) {
-  const isNamed = typeof metadata === "object" && displayNameFromMetadata(metadata) !== undefined;
-  if (metadata === undefined || (isNamed && Object.keys(metadata ?? {}).length === 1)) return null;
+  const hasDisplayName = typeof metadata === "object" && displayNameFromMetadata(metadata) !== undefined;
+  if (metadata === undefined || (hasDisplayName && Object.keys(metadata ?? {}).length === 1)) return null;
   return <MetadataLine value={metadata} />;
 }
 
 const ANIMATION_MS = 350;
 
 function useAnimatedList<E extends HTMLElement>(): RefObject<E | null> {
-  const list = useRef<E>(null);
-  const positions = useRef(new Map<string, number>());
+  const listRef = useRef<E>(null);
+  const positionsByKey = useRef(new Map<string, number>());
   useLayoutEffect(() => {
-    const before = positions.current;
-    const after = new Map<string, number>();
+    const previousPositions = positionsByKey.current;
+    const currentPositions = new Map<string, number>();
     const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    for (const child of list.current?.children ?? []) {
+    for (const child of listRef.current?.children ?? []) {
       if (!(child instanceof HTMLElement) || child.dataset.key === undefined) continue;
       const top = child.offsetTop;
-      after.set(child.dataset.key, top);
-      const deltaY = (before.get(child.dataset.key) ?? top) - top;
+      currentPositions.set(child.dataset.key, top);
+      const deltaY = (previousPositions.get(child.dataset.key) ?? top) - top;
       if (deltaY !== 0 && !prefersReducedMotion)
         child.animate([{ transform: `translateY(${deltaY}px)` }, { transform: "none" }], {
           duration: ANIMATION_MS,
           easing: "cubic-bezier(.2,.8,.2,1)",
         });
     }
-    positions.current = after;
+    positionsByKey.current = currentPositions;
   });
-  return list;
+  return listRef;
 }

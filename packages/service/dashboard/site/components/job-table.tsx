@@ -21,13 +21,13 @@ export function JobTable({ rows }: { rows: readonly JobRow[] }) {
       ]}
     >
       {rows.map((row) => (
-        <Row row={row} key={row.job} />
+        <JobTableRow row={row} key={row.job} />
       ))}
     </Table>
   );
 }
 
-function Row({ row }: { row: JobRow }) {
+function JobTableRow({ row }: { row: JobRow }) {
   return (
     <tr>
       <th scope="row">
@@ -62,18 +62,18 @@ type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
 /** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
 export function LatestRun({ job }: { job: Job }) {
-  const latest = findLatestRun(job.runs);
+  const latestRun = findLatestRun(job.runs);
   const state = stateOfJob(job);
-  if (state === null || latest === undefined) return null;
+  if (state === null || latestRun === undefined) return null;
   if (state === "missed") return <StatusLabel mark={RUN_ICONS[state]} text={state} />;
   return (
     <>
       <StatusLabel mark={RUN_ICONS[state]} text={state} />{" "}
       <span class="muted small">
-        {latest.state === "running" ? (
-          `for ${formatElapsed(latest.startedAt)}`
+        {latestRun.state === "running" ? (
+          `for ${formatElapsed(latestRun.startedAt)}`
         ) : (
-          <RelativeTime at={latest.startedAt} />
+          <RelativeTime at={latestRun.startedAt} />
         )}
       </span>
     </>
@@ -81,11 +81,11 @@ export function LatestRun({ job }: { job: Job }) {
 }
 
 export function Problem({ job }: { job: Job }) {
-  const text = describeProblem(job, formatElapsed);
-  if (text === undefined) return null;
+  const problemText = describeProblem(job, formatElapsed);
+  if (problemText === undefined) return null;
   return (
     <p class="run-error">
-      <SafeText value={text} />
+      <SafeText value={problemText} />
     </p>
   );
 }

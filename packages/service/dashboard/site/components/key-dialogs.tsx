@@ -4,7 +4,7 @@ import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
 import { SafeText } from "./text.tsx";
 
-const SCOPES: readonly (readonly [Scope, string])[] = [
+const SCOPE_DESCRIPTIONS: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
   ["locks:read", "read locks and stored results"],
   ["locks:take-over", "take over a lock from its holder"],
@@ -12,13 +12,13 @@ const SCOPES: readonly (readonly [Scope, string])[] = [
 ];
 const DAY_MS = 86_400_000;
 
-interface CreateProps {
+interface CreateKeyDialogProps {
   readonly session: Session;
   readonly onClose: () => void;
   readonly onCreated: (key: CreatedKey) => void;
 }
 
-export function CreateKeyDialog({ session, onClose, onCreated }: CreateProps) {
+export function CreateKeyDialog({ session, onClose, onCreated }: CreateKeyDialogProps) {
   return (
     <FormDialog
       title="New API key"
@@ -36,7 +36,7 @@ export function CreateKeyDialog({ session, onClose, onCreated }: CreateProps) {
       </label>
       <fieldset>
         <legend>Scopes</legend>
-        {SCOPES.map(([scope, description]) => (
+        {SCOPE_DESCRIPTIONS.map(([scope, description]) => (
           <label class="check" key={scope}>
             <input
               type="checkbox"
@@ -80,25 +80,25 @@ export function CreateKeyDialog({ session, onClose, onCreated }: CreateProps) {
   );
 }
 
-export function KeyCreatedDialog({ made, onClose }: { made: CreatedKey; onClose: () => void }) {
+export function KeyCreatedDialog({ made: createdKey, onClose }: { made: CreatedKey; onClose: () => void }) {
   const copyStatus = useSignal("");
-  const copy = async () => {
+  const copyKey = async () => {
     try {
-      await navigator.clipboard.writeText(made.key);
+      await navigator.clipboard.writeText(createdKey.key);
       copyStatus.value = "Copied.";
     } catch {
       copyStatus.value = "Your browser blocked clipboard access. Select the key and copy it manually.";
     }
   };
   return (
-    <FormDialog title="API key created" submitLabel="Copy" leave="Done" send={copy} onClose={onClose}>
+    <FormDialog title="API key created" submitLabel="Copy" leave="Done" send={copyKey} onClose={onClose}>
       <p>Copy this key now. It won't be shown again, because the service stores only a hash.</p>
       <label>
         <span class="unseen">API key</span>
         <input
           class="secret"
           readOnly
-          value={made.key}
+          value={createdKey.key}
           onFocus={({ currentTarget }) => currentTarget.select()}
         />
       </label>
@@ -109,14 +109,14 @@ export function KeyCreatedDialog({ made, onClose }: { made: CreatedKey; onClose:
   );
 }
 
-interface RevokeProps {
+interface RevokeDialogProps {
   readonly session: Session;
   readonly apiKey: KeyInfo;
   readonly onClose: () => void;
   readonly onRevoked: () => void;
 }
 
-export function RevokeDialog({ session, apiKey, onClose, onRevoked }: RevokeProps) {
+export function RevokeDialog({ session, apiKey, onClose, onRevoked }: RevokeDialogProps) {
   return (
     <FormDialog
       title="Revoke this key?"
@@ -138,7 +138,11 @@ export function RevokeDialog({ session, apiKey, onClose, onRevoked }: RevokeProp
 
 function requestFromForm(form: FormData, tenant: string) {
   const readNumber = (name: string) => Number(form.get(name)) || undefined;
-  const [seconds, requests, days] = [readNumber("maxTtl"), readNumber("requests"), readNumber("days")];
+  const [maxTtlSeconds, requests, expiresInDays] = [
+    readNumber("maxTtl"),
+    readNumber("requests"),
+    readNumber("days"),
+  ];
   const prefixes = String(form.get("prefixes"))
     .split(/\r?\n/)
     .filter((line) => line !== "");
@@ -147,8 +151,8 @@ function requestFromForm(form: FormData, tenant: string) {
     scopes: form.getAll("scopes") as Scope[],
     tenant: tenant || undefined,
     prefixes: prefixes.length === 0 ? undefined : prefixes,
-    maxTtlMs: seconds && seconds * 1000,
+    maxTtlMs: maxTtlSeconds && maxTtlSeconds * 1000,
     rateLimit: requests && { requests, windowMs: 60_000 },
-    expiresAt: days && Date.now() + days * DAY_MS,
+    expiresAt: expiresInDays && Date.now() + expiresInDays * DAY_MS,
   } satisfies Record<keyof CreateKeyRequest, unknown>;
 }

@@ -15,12 +15,19 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
       class="locks"
       caption="Locks in use"
       columns={[
-        <SortableHeader by="name" title="Name" now={sort} descending={false} key="name" />,
+        <SortableHeader sortKey="name" title="Name" now={sort} descending={false} key="name" />,
         ["Kind", "wide", "116px"],
         ["Held by", "wide", "200px"],
-        <SortableHeader by="held" title="Held for" now={sort} class="wide number" width="124px" key="held" />,
         <SortableHeader
-          by="ends"
+          sortKey="held"
+          title="Held for"
+          now={sort}
+          class="wide number"
+          width="124px"
+          key="held"
+        />,
+        <SortableHeader
+          sortKey="ends"
           title="Time left"
           now={sort}
           descending={false}
@@ -28,7 +35,7 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
           key="ends"
         />,
         <SortableHeader
-          by="waiting"
+          sortKey="waiting"
           title="Queue"
           now={sort}
           class="number"
@@ -39,14 +46,14 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
       ]}
     >
       {rows.map((row) => (
-        <Row row={row} key={row.name} />
+        <LockTableRow row={row} key={row.name} />
       ))}
     </Table>
   );
 }
 
 interface SortableHeaderProps {
-  readonly by: SortKey;
+  readonly sortKey: SortKey;
   readonly now: SortKey;
   readonly descending?: boolean;
   readonly class?: string;
@@ -54,22 +61,35 @@ interface SortableHeaderProps {
   readonly title: string;
 }
 
-function SortableHeader({ by, now, descending = true, class: className, width, title }: SortableHeaderProps) {
+function SortableHeader({
+  sortKey,
+  now: currentSort,
+  descending = true,
+  class: className,
+  width,
+  title,
+}: SortableHeaderProps) {
   return (
     <th
       scope="col"
       class={className}
       style={{ width }}
-      {...(by === now && { "aria-sort": descending ? ("descending" as const) : ("ascending" as const) })}
+      {...(sortKey === currentSort && {
+        "aria-sort": descending ? ("descending" as const) : ("ascending" as const),
+      })}
     >
-      <button type="button" class="sort" onClick={() => setViewParams({ sort: by === "name" ? "" : by })}>
+      <button
+        type="button"
+        class="sort"
+        onClick={() => setViewParams({ sort: sortKey === "name" ? "" : sortKey })}
+      >
         {title}
       </button>
     </th>
   );
 }
 
-function Row({ row }: { row: LockRow }) {
+function LockTableRow({ row }: { row: LockRow }) {
   const { holder } = row;
   return (
     <tr>
@@ -85,11 +105,13 @@ function Row({ row }: { row: LockRow }) {
       <td class="wide">
         <KindLabel value={row.kind} />
       </td>
-      <td class="wide">{holder ? <Holders row={row} holder={holder} /> : <span class="muted">none</span>}</td>
+      <td class="wide">
+        {holder ? <HolderSummary row={row} holder={holder} /> : <span class="muted">none</span>}
+      </td>
       <td class="wide number">{holder ? formatAge(now.value - holder.since) : ""}</td>
       <td>{holder ? <TimeLeft {...holder} key={holder.hash} /> : <span class="muted">free</span>}</td>
       <td class="number">
-        <Queue {...row} />
+        <QueueCounts {...row} />
       </td>
       <td class="widest number">{row.lastFence > 0 && <FencingToken value={row.lastFence} />}</td>
     </tr>
@@ -97,7 +119,7 @@ function Row({ row }: { row: LockRow }) {
 }
 
 /** Shows the number of active waiters, followed by the number of stale ones (disconnected or timed out). */
-function Queue({ waiting, gone = 0 }: LockRow) {
+function QueueCounts({ waiting, gone = 0 }: LockRow) {
   return (
     <>
       {waiting > gone ? (
@@ -110,15 +132,15 @@ function Queue({ waiting, gone = 0 }: LockRow) {
   );
 }
 
-function Holders({ row, holder }: { row: LockRow; holder: NonNullable<LockRow["holder"]> }) {
-  const others = row.holders - 1;
+function HolderSummary({ row, holder }: { row: LockRow; holder: NonNullable<LockRow["holder"]> }) {
+  const otherHolderCount = row.holders - 1;
   return (
     <>
       <HolderLabel {...holder} />
-      {others > 0 && (
-        <span class="muted" title={`and ${formatCount(others)} more`}>
+      {otherHolderCount > 0 && (
+        <span class="muted" title={`and ${formatCount(otherHolderCount)} more`}>
           {" "}
-          +{formatCount(others)}
+          +{formatCount(otherHolderCount)}
         </span>
       )}
       {row.kind === "semaphore" && (

@@ -9,24 +9,24 @@ import { type IconSpec, StatusLabel } from "./status-icons.tsx";
 import { HolderLabel } from "./text.tsx";
 import { FencingToken } from "./values.tsx";
 
-type Node = NodesBody["nodes"][number];
-type Votes = NonNullable<InspectionBody["nodes"]>;
+type QuorumNode = NodesBody["nodes"][number];
+type NodeVoteList = NonNullable<InspectionBody["nodes"]>;
 
-const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 5000 };
+const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
 
-export function Nodes({ session }: { session: Session }) {
-  const refresher = useQuery<NodesBody>(session, "/v1/nodes", {}, POLL_OPTIONS);
-  const nodes = refresher.data.value?.nodes;
+export function QuorumNodesPanel({ session }: { session: Session }) {
+  const nodesQuery = useQuery<NodesBody>(session, "/v1/nodes", {}, POLL_OPTIONS);
+  const nodes = nodesQuery.data.value?.nodes;
   const hasNoNodes = nodes?.length === 0;
   useEffect(() => {
-    if (hasNoNodes) refresher.stop();
-  }, [hasNoNodes, refresher]);
-  if (nodes === undefined) return <ErrorNotice error={refresher.error.value} />;
+    if (hasNoNodes) nodesQuery.stop();
+  }, [hasNoNodes, nodesQuery]);
+  if (nodes === undefined) return <ErrorNotice error={nodesQuery.error.value} />;
   if (hasNoNodes) return null;
   return (
     <section class="card" aria-labelledby="nodes">
       <h2 id="nodes">Nodes</h2>
-      <ErrorNotice error={refresher.error.value} />
+      <ErrorNotice error={nodesQuery.error.value} />
       <Table caption="Lock database nodes" columns={["Node", "State", ["Latency", "number"]]}>
         {nodes.map((node) => (
           <tr key={node.node}>
@@ -39,7 +39,7 @@ export function Nodes({ session }: { session: Session }) {
   );
 }
 
-export function NodeVotes({ nodes }: { nodes: Votes }) {
+export function NodeVotes({ nodes }: { nodes: NodeVoteList }) {
   return (
     <section class="card" aria-labelledby="votes">
       <h2 id="votes">Nodes</h2>
@@ -68,14 +68,14 @@ export function NodeVotes({ nodes }: { nodes: Votes }) {
   );
 }
 
-const STATE_LABELS: Readonly<Record<Node["state"], readonly [text: string, icon: IconSpec]>> = {
+const STATE_LABELS: Readonly<Record<QuorumNode["state"], readonly [text: string, icon: IconSpec]>> = {
   voting: ["voting", ["square", "accent"]],
   barred: ["not voting", ["ring", "second"]],
   silent: ["no response", ["cross", "bad"]],
   refused: ["error", ["diamond", "warn"]],
 };
 
-function NodeCells({ node, state, barredForMs }: Node) {
+function NodeCells({ node, state, barredForMs }: QuorumNode) {
   const [text, icon] = STATE_LABELS[state];
   return (
     <>
@@ -99,7 +99,7 @@ function NodeValue({
   none,
   children,
 }: {
-  of: Node;
+  of: QuorumNode;
   none: string;
   children: JSX.Element | false;
 }) {

@@ -7,20 +7,20 @@ import {
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { canReadKey, loadKey } from "../state/once.ts";
-import { useRefresher } from "../state/refresher.ts";
+import { canReadOnceKey, loadOnceKey } from "../state/once.ts";
+import { usePoller } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 import { useFormSubmit } from "./dialog.tsx";
 import { ForgetDialog } from "./forget-dialog.tsx";
 import { formatCount } from "./format.ts";
 import { DetailItem, ErrorNotice } from "./primitives.tsx";
 import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
-import { ErrorText, Metadata, SafeText } from "./text.tsx";
+import { ErrorText, MetadataBlock, SafeText } from "./text.tsx";
 import { AbsoluteTime, RelativeTime } from "./values.tsx";
 
-const POLL_OPTIONS = { everyMs: 15_000, minIntervalMs: 400 };
+const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 400 };
 
-interface Props {
+interface OnceKeysProps {
   readonly session: Session;
   readonly keys: readonly string[];
   /** Changing this reloads the keys. */
@@ -29,22 +29,22 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-export function OnceKeys({ session, keys, ...props }: Props) {
-  const allowed = keys.filter((key) => canReadKey(session, key));
+export function OnceKeys({ session, keys, ...props }: OnceKeysProps) {
+  const readableKeys = keys.filter((key) => canReadOnceKey(session, key));
   // Remount when the keys change, to clear the previous message and dialog.
-  return allowed.length === 0 ? null : (
-    <KeyCards {...props} session={session} keys={allowed} key={JSON.stringify(allowed)} />
+  return readableKeys.length === 0 ? null : (
+    <KeyCards {...props} session={session} keys={readableKeys} key={JSON.stringify(readableKeys)} />
   );
 }
 
-function KeyCards({ session, keys, version, children }: Props) {
-  const reports = useRefresher([session], POLL_OPTIONS, async () => {
-    const results = await Promise.all(keys.map((key) => loadKey(session, key)));
+function KeyCards({ session, keys, version, children }: OnceKeysProps) {
+  const keyReports = usePoller([session], POLL_OPTIONS, async () => {
+    const results = await Promise.all(keys.map((key) => loadOnceKey(session, key)));
     return results.filter((report) => report !== undefined);
   });
   const loadedVersion = useRef(version);
   useEffect(() => {
-    if (loadedVersion.current !== version) reports.poke();
+    if (loadedVersion.current !== version) keyReports.poke();
     loadedVersion.current = version;
   }, [version]);
   const keyToForget = useSignal<ExplainedKey | null>(null);
@@ -52,9 +52,9 @@ function KeyCards({ session, keys, version, children }: Props) {
   return (
     <>
       <ForgetResultMessage answer={forgetResult.value} />
-      <ErrorNotice error={reports.error.value} />
-      {reports.data.value?.length === 0 && children}
-      {reports.data.value?.map((report) => (
+      <ErrorNotice error={keyReports.error.value} />
+      {keyReports.data.value?.length === 0 && children}
+      {keyReports.data.value?.map((report) => (
         <KeyCard
           session={session}
           report={report}
@@ -70,7 +70,7 @@ function KeyCards({ session, keys, version, children }: Props) {
           onResult={(state) => {
             keyToForget.value = null;
             forgetResult.value = state;
-            reports.poke();
+            keyReports.poke();
           }}
         />
       )}
@@ -78,16 +78,16 @@ function KeyCards({ session, keys, version, children }: Props) {
   );
 }
 
-function ForgetResultMessage({ answer }: { answer: ForgetResult | null }) {
-  if (answer === null || answer === "forgotten")
+function ForgetResultMessage({ answer: result }: { answer: ForgetResult | null }) {
+  if (result === null || result === "forgotten")
     return (
       <p class="said" role="status">
-        {answer && "Key cleared. The next call with this key will run again."}
+        {result && "Key cleared. The next call with this key will run again."}
       </p>
     );
   return (
     <p class="notice" data-tone="warn" role="status">
-      {NOT_FORGOTTEN_MESSAGES[answer]}
+      {NOT_FORGOTTEN_MESSAGES[result]}
     </p>
   );
 }
@@ -110,7 +110,7 @@ function KeyCard({
 }) {
   const { key, state, attempts, startedAt, endedAt, keptUntil, error, fence, meaning, retryStatus } = report;
   const [label, icon] = STATE_LABELS[state];
-  const retryFails = retryStatus !== undefined && retryStatus >= 400;
+  const willRetryFail = retryStatus !== undefined && retryStatus >= 400;
   return (
     <section class="card once-key" aria-label="Once key">
       <div class="lock-head">
@@ -133,7 +133,7 @@ function KeyCard({
       <p>{meaning}</p>
       <dl class="facts">
         <DetailItem name="State">
-          <StatusLabel mark={retryFails ? RUN_ICONS.abandoned : icon} text={label} />
+          <StatusLabel mark={willRetryFail ? RUN_ICONS.abandoned : icon} text={label} />
         </DetailItem>
         <TimeDetail name="Started" at={startedAt} />
         <TimeDetail name="Ended" at={endedAt} />
@@ -164,17 +164,17 @@ function TimeDetail({ name, at }: { name: string; at: number | null }) {
 }
 
 /** Results may contain customer data, so they're only loaded on request. */
-function StoredResult({ session, of }: { session: Session; of: string }) {
+function StoredResult({ session, of: onceKey }: { session: Session; of: string }) {
   const result = useSignal<ReadableResult | null | undefined>(undefined);
   const { errorMessage, busy, submit } = useFormSubmit(async () => {
-    result.value = (await loadKey(session, of, { withResult: true }))?.readable ?? null;
+    result.value = (await loadOnceKey(session, onceKey, { withResult: true }))?.readable ?? null;
   });
   if (result.value === null) return <p class="muted">No result is stored.</p>;
   if (result.value !== undefined)
     return (
       <>
-        <Metadata value={result.value.text} />
-        {result.value.body !== undefined && <Metadata value={result.value.body} />}
+        <MetadataBlock value={result.value.text} />
+        {result.value.body !== undefined && <MetadataBlock value={result.value.body} />}
       </>
     );
   return (

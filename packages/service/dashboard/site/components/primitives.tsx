@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { ApiError } from "../api/client.ts";
-import type { Refresher } from "../state/refresher.ts";
+import type { Poller } from "../state/refresher.ts";
 import { formatDuration } from "./format.ts";
 
 /** Screen readers resume here after navigation. */
-export function Title({ children }: { children: ComponentChildren }) {
+export function PageTitle({ children }: { children: ComponentChildren }) {
   return (
     <h1 id="title" tabIndex={-1}>
       {children}
@@ -14,7 +14,7 @@ export function Title({ children }: { children: ComponentChildren }) {
 }
 
 interface QueryResultProps<T> {
-  readonly from: Refresher<T>;
+  readonly from: Poller<T>;
   readonly rows?: number;
   readonly children: (data: T) => ComponentChildren;
 }
@@ -23,7 +23,9 @@ export function QueryResult<T>({ from: { data, error }, rows = 5, children }: Qu
   return (
     <>
       <ErrorNotice error={error.value} />
-      {data.value === null ? error.value === null && <Loading rows={rows} /> : children(data.value)}
+      {data.value === null
+        ? error.value === null && <LoadingPlaceholder rows={rows} />
+        : children(data.value)}
     </>
   );
 }
@@ -53,7 +55,7 @@ export function EmptyState({ title, children }: { title: string; children?: Comp
   );
 }
 
-function Loading({ rows }: { rows: number }) {
+function LoadingPlaceholder({ rows }: { rows: number }) {
   return (
     <div class="loading" role="status" aria-label="Loading">
       {Array.from({ length: rows }, (_, index) => (

@@ -12,22 +12,22 @@ import { formatElapsed } from "./values.tsx";
 const MAX_ROWS = 5;
 const STALE_AFTER_MS = 60_000;
 const LOSS_WINDOW_MS = 86_400_000;
-const POLL_OPTIONS = { everyMs: 15_000, minIntervalMs: 3000 };
+const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 3000 };
 
 export function ProblemsPanel({ session }: { session: Session }) {
-  const stuck = useQuery<StuckBody>(session, "/v1/stuck", {}, POLL_OPTIONS);
-  const data = stuck.data.value;
-  if (data === null) return null;
-  const losses = data.losses.filter(({ at }) => now.value - at < LOSS_WINDOW_MS);
-  const { mostWaited, longestHeld, waiting, uncheckedQueues } = data.locks;
+  const problemsQuery = useQuery<StuckBody>(session, "/v1/stuck", {}, POLL_OPTIONS);
+  const problems = problemsQuery.data.value;
+  if (problems === null) return null;
+  const recentLosses = problems.losses.filter(({ at }) => now.value - at < LOSS_WINDOW_MS);
+  const { mostWaited, longestHeld, waiting, uncheckedQueues } = problems.locks;
   if (
-    longestHeld.length + mostWaited.length + losses.length + data.jobs.inTrouble === 0 &&
-    data.jobs.complete
+    longestHeld.length + mostWaited.length + recentLosses.length + problems.jobs.inTrouble === 0 &&
+    problems.jobs.complete
   )
     return null;
   return (
     <section class="stuck" aria-label="Problems">
-      <Card
+      <ProblemCard
         title="Longest queues"
         description={waiting === 0 ? "" : `${uncheckedQueues ? "up to " : ""}${formatCount(waiting)} waiting`}
         none="No waiters."
@@ -38,7 +38,7 @@ export function ProblemsPanel({ session }: { session: Session }) {
           description: describeQueue(lock),
         }))}
       />
-      <Card
+      <ProblemCard
         title="Longest held"
         none="No locks are held."
         lines={longestHeld.map((lock) => ({
@@ -47,21 +47,21 @@ export function ProblemsPanel({ session }: { session: Session }) {
           description: describeHolder(lock),
         }))}
       />
-      <Card
+      <ProblemCard
         title="Recently lost leases"
         none="No leases were lost in the last 24 hours."
-        lines={losses.map((event) => ({
+        lines={recentLosses.map((event) => ({
           name: event.name,
           tone: "bad",
           value: `${formatElapsed(event.at)} ago`,
           description: describeLoss(event),
         }))}
       />
-      <Card
+      <ProblemCard
         title="Jobs with problems"
-        description={describeJobs(data)}
-        none={data.jobs.total === 0 ? "No jobs." : "No failed or overdue jobs."}
-        lines={data.jobs.worst.map((job) => ({
+        description={describeJobs(problems)}
+        none={problems.jobs.total === 0 ? "No jobs." : "No failed or overdue jobs."}
+        lines={problems.jobs.worst.map((job) => ({
           name: job.job,
           kind: "jobs",
           tone: "bad",
@@ -95,7 +95,7 @@ function describeLoss({ type, actor, actorLabel = actor, reason }: LockEventBody
   return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})`;
 }
 
-interface CardProps {
+interface ProblemCardProps {
   readonly title: string;
   readonly description?: string;
   readonly none: string;
@@ -108,7 +108,7 @@ interface CardProps {
   }[];
 }
 
-function Card({ title, description, none, lines }: CardProps) {
+function ProblemCard({ title, description, none, lines }: ProblemCardProps) {
   return (
     <section class="card">
       <h2>

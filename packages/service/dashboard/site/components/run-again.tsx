@@ -18,14 +18,14 @@ const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] 
 
 const MAX_RUNS = 100;
 
-interface Props {
+interface RunAgainDialogProps {
   readonly session: Session;
   /** The runs to reopen: failed runs, or a single successful one. */
   readonly runs: readonly Run[];
   readonly onClose: () => void;
 }
 
-export function RunAgainDialog({ session, runs: initialRuns, onClose }: Props) {
+export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgainDialogProps) {
   // Take a snapshot, because the list keeps refreshing while the dialog is open.
   const { current: runs } = useRef(initialRuns.slice(0, MAX_RUNS));
   const selectedRuns = useSignal<ReadonlySet<Run>>(new Set(runs));
@@ -43,10 +43,10 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: Props) {
   const findResult = ({ job, occurrence }: Run) =>
     results.value?.find((result) => result.job === job && result.occurrence === occurrence);
   const setSelected = (run: Run, isSelected: boolean) => {
-    const next = new Set(selectedRuns.value);
-    if (isSelected) next.add(run);
-    else next.delete(run);
-    selectedRuns.value = next;
+    const nextSelection = new Set(selectedRuns.value);
+    if (isSelected) nextSelection.add(run);
+    else nextSelection.delete(run);
+    selectedRuns.value = nextSelection;
   };
   return (
     <FormDialog

@@ -1,24 +1,31 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import { ARROW_KEY_STEPS_MS, type Calendar, type Slot, slotName, type Unit } from "../state/calendar.ts";
+import {
+  ARROW_KEY_STEPS_MS,
+  type Calendar,
+  type CalendarSlot,
+  type CalendarUnit,
+  formatSlotTime,
+} from "../state/calendar.ts";
 import { RUN_ICONS, StatusIcon } from "./status-icons.tsx";
 
-interface Props {
+interface RunCalendarProps {
   readonly calendar: Calendar;
-  readonly unit: Unit;
+  readonly unit: CalendarUnit;
   /** The slot whose runs are listed below; null for all runs. */
-  readonly selected: number | null;
-  readonly onChoose: (from: number | null) => void;
+  readonly selectedSlotStart: number | null;
+  readonly onChoose: (slotStart: number | null) => void;
 }
 
 /** The whole calendar is one tab stop. Arrow keys move between slots, and Enter lists a slot's runs. */
-export function RunCalendar({ calendar, unit, selected, onChoose }: Props) {
+export function RunCalendar({ calendar, unit, selectedSlotStart, onChoose }: RunCalendarProps) {
   const gridRef = useRef<HTMLDivElement>(null);
   const focusedSlotStart = useSignal<number | null>(null);
   const { slots, columns, rowLabels, columnLabels } = calendar;
-  const current = slots.find(({ from }) => from === (focusedSlotStart.value ?? selected)) ?? slots.at(-1);
+  const activeSlot =
+    slots.find(({ from }) => from === (focusedSlotStart.value ?? selectedSlotStart)) ?? slots.at(-1);
   const onKeyDown = (event: KeyboardEvent) => {
-    const nextSlot = current && findTargetSlot(event.key, slots, current, unit);
+    const nextSlot = activeSlot && findTargetSlot(event.key, slots, activeSlot, unit);
     if (nextSlot === undefined) return;
     event.preventDefault();
     focusedSlotStart.value = nextSlot.from;
@@ -67,13 +74,13 @@ export function RunCalendar({ calendar, unit, selected, onChoose }: Props) {
           key={slot.from}
           data-from={slot.from}
           data-tone={RUN_ICONS[slot.state][1]}
-          aria-label={slotText(slot, unit)}
-          aria-pressed={selected === slot.from}
-          title={slotText(slot, unit)}
-          tabIndex={slot === current ? 0 : -1}
+          aria-label={describeSlot(slot, unit)}
+          aria-pressed={selectedSlotStart === slot.from}
+          title={describeSlot(slot, unit)}
+          tabIndex={slot === activeSlot ? 0 : -1}
           style={{ gridRow: slot.row + 2, gridColumn: slot.column + 2 }}
           onFocus={() => (focusedSlotStart.value = slot.from)}
-          onClick={() => onChoose(selected === slot.from ? null : slot.from)}
+          onClick={() => onChoose(selectedSlotStart === slot.from ? null : slot.from)}
         >
           <StatusIcon of={RUN_ICONS[slot.state]} />
         </button>
@@ -82,27 +89,32 @@ export function RunCalendar({ calendar, unit, selected, onChoose }: Props) {
   );
 }
 
-function slotText({ from, runs }: Slot, unit: Unit): string {
-  const counts = Object.keys(RUN_ICONS)
+function describeSlot({ from, runs }: CalendarSlot, unit: CalendarUnit): string {
+  const stateCounts = Object.keys(RUN_ICONS)
     .map((state) => [runs.filter((run) => run.state === state).length, state] as const)
     .filter(([count]) => count > 0)
     .map(([count, state]) => `${count} ${state}`);
-  return `${slotName(unit, from)}: ${counts.join(", ")}`;
+  return `${formatSlotTime(unit, from)}: ${stateCounts.join(", ")}`;
 }
 
 /** Returns the next nonempty slot in the key's direction. */
-function findTargetSlot(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
+function findTargetSlot(
+  key: string,
+  slots: readonly CalendarSlot[],
+  { from }: CalendarSlot,
+  unit: CalendarUnit,
+): CalendarSlot | undefined {
   const { right, down } = ARROW_KEY_STEPS_MS[unit];
   // How far to move, in ms. It's reduced by 5% below, because daylight saving time can shorten a day to 23 hours.
   const stepMs = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
   if (key === "Home") return slots[0];
   if (key === "End") return slots.at(-1);
   if (stepMs === undefined) return undefined;
-  const limit = from + stepMs * 0.95;
+  const targetTime = from + stepMs * 0.95;
   const isForward = stepMs > 0;
   const nextSlot = isForward
-    ? slots.find((slot) => slot.from >= limit)
-    : slots.findLast((slot) => slot.from <= limit);
+    ? slots.find((slot) => slot.from >= targetTime)
+    : slots.findLast((slot) => slot.from <= targetTime);
   if (nextSlot !== undefined) return nextSlot;
   return isForward ? slots.find((slot) => slot.from > from) : slots.findLast((slot) => slot.from < from);
 }

@@ -6,7 +6,7 @@ import { formatAge, formatCount, formatDuration } from "./format.ts";
 import { Table, useCollapsedRows } from "./primitives.tsx";
 import { RunAgainDialog } from "./run-again.tsx";
 import { RUN_ICONS, StatusLabel } from "./status-icons.tsx";
-import { ErrorText, Metadata, SafeText } from "./text.tsx";
+import { ErrorText, MetadataBlock, SafeText } from "./text.tsx";
 import { AbsoluteTime } from "./values.tsx";
 
 const INITIAL_ROWS = 25;
@@ -15,9 +15,10 @@ const MAX_ERROR_LENGTH = 140;
 
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const runsToRerun = useSignal<readonly Run[] | null>(null);
-  const failures = session.canAdminister ? listFailures(runs) : [];
+  const failedRuns = session.canAdminister ? listFailures(runs) : [];
   const canRunAgain = (run: Run) =>
-    failures.includes(run) || (session.canAdminister && run.state === "succeeded" && isLatestRun(run, runs));
+    failedRuns.includes(run) ||
+    (session.canAdminister && run.state === "succeeded" && isLatestRun(run, runs));
   const { shown, showMoreButton } = useCollapsedRows(
     runs,
     INITIAL_ROWS,
@@ -25,9 +26,9 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
   );
   return (
     <>
-      {failures.length > 1 && (
-        <button type="button" class="small-button" onClick={() => (runsToRerun.value = failures)}>
-          Run all {formatCount(failures.length)} failed occurrences again…
+      {failedRuns.length > 1 && (
+        <button type="button" class="small-button" onClick={() => (runsToRerun.value = failedRuns)}>
+          Run all {formatCount(failedRuns.length)} failed occurrences again…
         </button>
       )}
       <Table
@@ -43,7 +44,7 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
         ]}
       >
         {shown.map((run) => (
-          <Row
+          <RunTableRow
             run={run}
             key={run.id}
             onRunAgain={canRunAgain(run) ? () => (runsToRerun.value = [run]) : undefined}
@@ -62,7 +63,7 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
   );
 }
 
-function Row({ run, onRunAgain }: { run: Run; onRunAgain: (() => void) | undefined }) {
+function RunTableRow({ run, onRunAgain }: { run: Run; onRunAgain: (() => void) | undefined }) {
   const host = run.host === null ? <span class="muted">–</span> : <SafeText value={run.host} />;
   return (
     <tr>
@@ -77,7 +78,7 @@ function Row({ run, onRunAgain }: { run: Run; onRunAgain: (() => void) | undefin
       <td class="became">
         <StatusLabel mark={RUN_ICONS[run.state]} text={run.state} />
         {run.state === "skipped" && <span class="muted">: {describeSkip(run)}</span>}
-        <Details run={run} />
+        <RunDetails run={run} />
         {onRunAgain && (
           <button type="button" class="small-button" onClick={onRunAgain}>
             Run again…
@@ -99,8 +100,8 @@ function Row({ run, onRunAgain }: { run: Run; onRunAgain: (() => void) | undefin
 }
 
 function RunDuration({ run }: { run: Run }) {
-  const ms = runDurationMs(run);
-  if (ms !== undefined) return <>{formatDuration(ms)}</>;
+  const durationMs = runDurationMs(run);
+  if (durationMs !== undefined) return <>{formatDuration(durationMs)}</>;
   if (run.state !== "running") return <span class="muted">–</span>;
   return (
     <>
@@ -110,7 +111,7 @@ function RunDuration({ run }: { run: Run }) {
   );
 }
 
-function Details({ run: { error, metadata } }: { run: Run }) {
+function RunDetails({ run: { error, metadata } }: { run: Run }) {
   if (error === null && metadata === null) return null;
   const firstLine = summarizeError(error ?? "");
   const isTruncated = error !== null && (error !== firstLine || firstLine.length > MAX_ERROR_LENGTH);
@@ -127,7 +128,7 @@ function Details({ run: { error, metadata } }: { run: Run }) {
             {isTruncated ? (metadata === null ? "Full error" : "Full error and metadata") : "Metadata"}
           </summary>
           {isTruncated && <ErrorText error={error} />}
-          {metadata !== null && <Metadata value={metadata} />}
+          {metadata !== null && <MetadataBlock value={metadata} />}
         </details>
       )}
     </>

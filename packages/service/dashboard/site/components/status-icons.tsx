@@ -1,7 +1,7 @@
 import type { RunState } from "../state/runs.ts";
 
 /** Marks differ by shape as well as color. Path coordinates range from -1 to 1. */
-const SHAPES = {
+const SHAPE_PATHS = {
   square: "M-1-.5Q-1-1-.5-1H.5Q1-1 1-.5V.5Q1 1 .5 1H-.5Q-1 1-1 .5Z",
   cross: "M-1-.65-.65-1 0-.35 .65-1 1-.65 .35 0 1 .65 .65 1 0 .35-.65 1-1 .65-.35 0Z",
   diamond: "M0-1 1 0 0 1-1 0Z",
@@ -13,7 +13,7 @@ const SHAPES = {
 
 /** A CSS variable name. */
 export type Color = "muted" | "good" | "accent" | "second" | "bad" | "warn" | "waiting";
-export type IconSpec = readonly [shape: keyof typeof SHAPES, color: Color];
+export type IconSpec = readonly [shape: keyof typeof SHAPE_PATHS, color: Color];
 
 export const RUN_ICONS: Readonly<Record<RunState, IconSpec>> = {
   succeeded: ["square", "accent"],
@@ -27,7 +27,7 @@ export const RUN_ICONS: Readonly<Record<RunState, IconSpec>> = {
 export function StatusIcon({ of: [shape, color] }: { of: IconSpec }) {
   return (
     <svg class="mark" viewBox="-1 -1 2 2" aria-hidden="true">
-      <path d={SHAPES[shape]} fill={`var(--${color})`} fill-rule="evenodd" />
+      <path d={SHAPE_PATHS[shape]} fill={`var(--${color})`} fill-rule="evenodd" />
     </svg>
   );
 }
@@ -41,10 +41,10 @@ export function StatusLabel({ mark, text }: { mark: IconSpec; text: string }) {
   );
 }
 
-export function Legend({ of }: { of: readonly (readonly [label: string, mark: IconSpec])[] }) {
+export function Legend({ of: entries }: { of: readonly (readonly [label: string, mark: IconSpec])[] }) {
   return (
     <ul class="legend">
-      {of.map(([label, mark]) => (
+      {entries.map(([label, mark]) => (
         <li key={label}>
           <StatusIcon of={mark} /> {label}
         </li>

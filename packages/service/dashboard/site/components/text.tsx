@@ -19,7 +19,7 @@ export function SafeText({ value, title }: { value: string; title?: boolean }) {
   );
 }
 
-export function Metadata({ value }: { value: unknown }) {
+export function MetadataBlock({ value }: { value: unknown }) {
   const text = typeof value === "string" ? value : JSON.stringify(value, null, 2);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
@@ -40,20 +40,20 @@ export function Metadata({ value }: { value: unknown }) {
  */
 export function ErrorText({ error }: { error: string }) {
   const lines = error.trimEnd().split("\n");
-  return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;
+  return <MetadataBlock value={lines.map((line) => line.trimEnd()).join("\n")} />;
 }
 
 const MAX_INLINE_LENGTH = 90;
 
 export function MetadataLine({ value }: { value: unknown }) {
   const line = typeof value === "string" ? value : JSON.stringify(value);
-  if (line.length <= MAX_INLINE_LENGTH && !line.includes("\n")) return <Metadata value={line} />;
+  if (line.length <= MAX_INLINE_LENGTH && !line.includes("\n")) return <MetadataBlock value={line} />;
   return (
     <details class="metadata-line">
       <summary>
         <SafeText value={line.slice(0, 2 * MAX_INLINE_LENGTH)} title={false} />
       </summary>
-      <Metadata value={value} />
+      <MetadataBlock value={value} />
     </details>
   );
 }

@@ -1,7 +1,7 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { now } from "../api/clock.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
-import { buildLanes, buildSpans, findStart, type Span } from "../state/spans.ts";
+import { buildLanes, buildSpans, type Span, spanStartTime } from "../state/spans.ts";
 import { Chart } from "./chart.tsx";
 import { ToggleGroup } from "./fields.tsx";
 import { escapeInvisible, formatDuration, formatTime, pluralize } from "./format.ts";
@@ -33,18 +33,20 @@ const OUTCOME_ICONS = {
   withdrawn: ["circle", "muted"],
 } as const;
 
-interface Props {
+interface TimelineProps {
   readonly events: readonly LockEventBody[];
   readonly inspection: InspectionBody;
 }
 
-export function Timeline({ events, inspection }: Props) {
+export function Timeline({ events, inspection }: TimelineProps) {
   const spans = buildSpans(events, inspection);
-  const holds = spans.filter(({ heldFrom }) => heldFrom !== undefined);
-  const first = holds.at(-DEFAULT_VISIBLE_HOLDS) ?? holds[0] ?? spans[0];
-  const from = first === undefined ? now.value : findStart(first);
+  const holdSpans = spans.filter(({ heldFrom }) => heldFrom !== undefined);
+  const firstVisibleSpan = holdSpans.at(-DEFAULT_VISIBLE_HOLDS) ?? holdSpans[0] ?? spans[0];
+  const earliestStart = firstVisibleSpan === undefined ? now.value : spanStartTime(firstVisibleSpan);
   const defaultMinutes =
-    TIME_RANGES.find(([, rangeMinutes]) => now.value - from < rangeMinutes * MINUTE_MS * 0.95)?.[1] ?? 10_080;
+    TIME_RANGES.find(
+      ([, rangeMinutes]) => now.value - earliestStart < rangeMinutes * MINUTE_MS * 0.95,
+    )?.[1] ?? 10_080;
   const minutes =
     TIME_RANGES.find(([, rangeMinutes]) => String(rangeMinutes) === viewParams.value.minutes)?.[1] ??
     defaultMinutes;
@@ -56,7 +58,7 @@ export function Timeline({ events, inspection }: Props) {
           label="Time range"
           options={TIME_RANGES}
           value={minutes}
-          onChoose={(selected) => setViewParams({ minutes: String(selected) })}
+          onChoose={(selectedMinutes) => setViewParams({ minutes: String(selectedMinutes) })}
         />
       </div>
       <SpanChart spans={spans} windowMs={minutes * MINUTE_MS} />
@@ -76,46 +78,51 @@ export function Timeline({ events, inspection }: Props) {
 
 /** A chart of waits and holds and how they ended. The event list has the same data as text. */
 function SpanChart({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }) {
-  const at = now.value;
-  const from = at - windowMs;
-  const visibleSpans = spans.filter(({ endedAt = at }) => endedAt >= from);
-  const lanes = buildLanes(visibleSpans.filter(isHold), at);
+  const windowEnd = now.value;
+  const windowStart = windowEnd - windowMs;
+  const visibleSpans = spans.filter(({ endedAt = windowEnd }) => endedAt >= windowStart);
+  const holdLanes = buildLanes(visibleSpans.filter(isHold), windowEnd);
   const waitLanes = buildLanes(
     visibleSpans.filter((span) => !isHold(span)),
-    at,
+    windowEnd,
   );
-  const shownLanes = [...lanes.slice(0, MAX_LANES), ...waitLanes.slice(0, MAX_WAIT_LANES)];
-  const hiddenCount = lanes.length + waitLanes.length - shownLanes.length;
+  const shownLanes = [...holdLanes.slice(0, MAX_LANES), ...waitLanes.slice(0, MAX_WAIT_LANES)];
+  const hiddenLaneCount = holdLanes.length + waitLanes.length - shownLanes.length;
   return (
     <>
-      <Chart label={summarize(visibleSpans)} from={from} to={at}>
+      <Chart label={summarizeSpans(visibleSpans)} from={windowStart} to={windowEnd}>
         {shownLanes.map((lane, index) => (
           <div class="lane" key={index}>
             {lane.map((span) => (
-              <Bar span={span} from={from} at={at} key={`${span.hash} ${findStart(span)}`} />
+              <SpanBar
+                span={span}
+                from={windowStart}
+                at={windowEnd}
+                key={`${span.hash} ${spanStartTime(span)}`}
+              />
             ))}
           </div>
         ))}
       </Chart>
-      {hiddenCount > 0 && (
+      {hiddenLaneCount > 0 && (
         <p class="muted small">
-          {pluralize(hiddenCount, "more row")} of {lanes.length > MAX_LANES ? "holds and waits" : "waits"} not
-          shown.
+          {pluralize(hiddenLaneCount, "more row")} of{" "}
+          {holdLanes.length > MAX_LANES ? "holds and waits" : "waits"} not shown.
         </p>
       )}
     </>
   );
 }
 
-function Bar({ span, from, at }: { span: Span; from: number; at: number }) {
+function SpanBar({ span, from, at }: { span: Span; from: number; at: number }) {
   const { waitedFrom, heldFrom, endedAt = at, mode, ending = "released" } = span;
   const icon = OUTCOME_ICONS[ending];
-  const renderSegment = (className: string, begin: number, end: number) => {
-    const x = Math.max(0, (begin - from) / (at - from));
-    const width = `${Math.max(0, (end - from) / (at - from) - x) * 100}%`;
+  const renderSegment = (className: string, segmentStart: number, segmentEnd: number) => {
+    const leftFraction = Math.max(0, (segmentStart - from) / (at - from));
+    const width = `${Math.max(0, (segmentEnd - from) / (at - from) - leftFraction) * 100}%`;
     return (
-      <span class={className} data-tip={describeSpan(span, at)} style={{ "--x": x, width }}>
-        {icon && end === endedAt && <StatusIcon of={icon} />}
+      <span class={className} data-tip={describeSpan(span, at)} style={{ "--x": leftFraction, width }}>
+        {icon && segmentEnd === endedAt && <StatusIcon of={icon} />}
       </span>
     );
   };
@@ -131,23 +138,25 @@ function isHold({ heldFrom }: Span): boolean {
   return heldFrom !== undefined;
 }
 
-function summarize(spans: readonly Span[]): string {
-  const held = spans.filter(isHold).length;
-  const waited = spans.filter(({ waitedFrom }) => waitedFrom !== undefined).length;
-  const lost = spans.filter(
+function summarizeSpans(spans: readonly Span[]): string {
+  const holdCount = spans.filter(isHold).length;
+  const waitCount = spans.filter(({ waitedFrom }) => waitedFrom !== undefined).length;
+  const lossCount = spans.filter(
     ({ ending }) => ending === "lost" || ending === "expired" || ending === "broken",
   ).length;
-  return `Timeline: ${held} held, ${waited} waited, ${lost} lost. See the Events table for details.`;
+  return `Timeline: ${holdCount} held, ${waitCount} waited, ${lossCount} lost. See the Events table for details.`;
 }
 
-function describeSpan(span: Span, at: number): string {
-  const waitEnd = span.heldFrom ?? span.endedAt ?? at;
+function describeSpan(span: Span, currentTime: number): string {
+  const waitEnd = span.heldFrom ?? span.endedAt ?? currentTime;
   return [
     `${span.hash.slice(0, 8)}${span.actor === "" ? "" : ` · ${escapeInvisible(span.actor)}`}`,
     ...(span.waitedFrom === undefined ? [] : [`Waited ${formatDuration(waitEnd - span.waitedFrom)}`]),
     ...(span.heldFrom === undefined
       ? []
-      : [`Held ${formatDuration((span.endedAt ?? at) - span.heldFrom)} from ${formatTime(span.heldFrom)}`]),
+      : [
+          `Held ${formatDuration((span.endedAt ?? currentTime) - span.heldFrom)} from ${formatTime(span.heldFrom)}`,
+        ]),
     span.endedAt === undefined
       ? span.heldFrom === undefined
         ? "Waiting"

@@ -22,10 +22,10 @@ export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: 
 
 /** Groups a fencing token's 16 digits with CSS only, so it copies as a plain number. */
 export function FencingToken({ value }: { value: number }) {
-  const groups = String(value).split(/(?=(?:\d{3})+$)/);
+  const digitGroups = String(value).split(/(?=(?:\d{3})+$)/);
   return (
     <span class="fence">
-      {groups.map((digits, index) => (
+      {digitGroups.map((digits, index) => (
         <span key={index}>{digits}</span>
       ))}
     </span>
@@ -48,15 +48,15 @@ function formatShortDuration(ms: number): string {
 }
 
 /** Formats the elapsed time, without the word `ago`. */
-export function formatElapsed(at: number): string {
-  return formatShortDuration(now.value - at);
+export function formatElapsed(timestamp: number): string {
+  return formatShortDuration(now.value - timestamp);
 }
 
 /** @param none - Placeholder for a missing time. */
 export function RelativeTime({ at, none }: { at: number | null | undefined; none?: string }) {
   if (at === null || at === undefined) return <span class="muted">{none}</span>;
-  const ms = at - now.value;
-  const text = ms > 0 ? `in ${formatShortDuration(ms)}` : `${formatShortDuration(-ms)} ago`;
+  const offsetMs = at - now.value;
+  const text = offsetMs > 0 ? `in ${formatShortDuration(offsetMs)}` : `${formatShortDuration(-offsetMs)} ago`;
   return <TimeElement at={at} text={text} />;
 }
 

@@ -15,9 +15,11 @@ export interface Operation {
   readonly description?: string;
   readonly tags?: readonly string[];
   readonly security?: readonly Readonly<Record<string, readonly string[]>>[];
-  readonly parameters?: readonly (Parameter | Reference)[];
-  readonly requestBody?: { readonly content: Content };
-  readonly responses: Readonly<Record<string, { readonly description: string; readonly content?: Content }>>;
+  readonly parameters?: readonly (Parameter | OpenApiReference)[];
+  readonly requestBody?: { readonly content: MediaTypeMap };
+  readonly responses: Readonly<
+    Record<string, { readonly description: string; readonly content?: MediaTypeMap }>
+  >;
 }
 
 export interface Parameter {
@@ -28,11 +30,11 @@ export interface Parameter {
   readonly schema: Schema;
 }
 
-interface Reference {
+interface OpenApiReference {
   readonly $ref: string;
 }
 
-type Content = Readonly<Record<string, { readonly schema: Schema }>>;
+type MediaTypeMap = Readonly<Record<string, { readonly schema: Schema }>>;
 
 export interface Schema {
   readonly $ref?: string;
@@ -55,9 +57,9 @@ export interface Schema {
   readonly maxLength?: number;
 }
 
-function resolveRef<T extends object>(api: OpenApiDocument, part: T | Reference): T {
-  const { $ref } = part as Partial<Reference>;
-  if ($ref === undefined) return part as T;
+function resolveRef<T extends object>(api: OpenApiDocument, valueOrRef: T | OpenApiReference): T {
+  const { $ref } = valueOrRef as Partial<OpenApiReference>;
+  if ($ref === undefined) return valueOrRef as T;
   const path = $ref.replace("#/", "").split("/");
   return path.reduce<unknown>((node, key) => (node as Record<string, unknown>)[key], api) as T;
 }
@@ -68,23 +70,23 @@ export function describeType(schema: Schema): string {
     $ref,
     type,
     items,
-    enum: values,
+    enum: enumValues,
     const: constValue,
     minimum,
     maximum,
     minLength,
     maxLength,
   } = schema;
-  const choices = schema.anyOf ?? schema.oneOf;
+  const alternatives = schema.anyOf ?? schema.oneOf;
   if ($ref !== undefined) return $ref.split("/").at(-1) ?? "";
-  if (choices) return [...new Set(choices.map(describeType))].join(" or ");
+  if (alternatives) return [...new Set(alternatives.map(describeType))].join(" or ");
   if (schema.allOf) return schema.allOf.map(describeType).join(" and ");
-  if (values) return values.map((value) => JSON.stringify(value)).join(" or ");
+  if (enumValues) return enumValues.map((value) => JSON.stringify(value)).join(" or ");
   if (constValue !== undefined) return JSON.stringify(constValue);
-  const name = items ? `list of ${describeType(items)}` : [type ?? "any"].flat().join(" or ");
+  const typeName = items ? `list of ${describeType(items)}` : [type ?? "any"].flat().join(" or ");
   const [min, max] = [minimum ?? minLength, maximum ?? maxLength];
   const range = max === undefined ? (min ? `at least ${min}` : "") : `${min ?? 0} to ${max}`;
-  return (range && `${name}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || name;
+  return (range && `${typeName}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || typeName;
 }
 
 export function formatSchema(api: OpenApiDocument, schema: Schema, indent = ""): string {
@@ -94,8 +96,8 @@ export function formatSchema(api: OpenApiDocument, schema: Schema, indent = ""):
     const line = `${indent}${name}${required.includes(name) ? "" : "?"}: ${describeType(property)}`;
     return `${line}${description ? `  // ${description}` : ""}\n${formatSchema(api, property, `${indent}  `)}`;
   });
-  const parts = anyOf ?? oneOf ?? allOf ?? (items ? [items] : []);
-  return [...propertyLines, ...parts.map((part) => formatSchema(api, part, indent))].join("");
+  const subschemas = anyOf ?? oneOf ?? allOf ?? (items ? [items] : []);
+  return [...propertyLines, ...subschemas.map((subschema) => formatSchema(api, subschema, indent))].join("");
 }
 
 function createExample(api: OpenApiDocument, schema: Schema): unknown {
@@ -111,11 +113,13 @@ function createExample(api: OpenApiDocument, schema: Schema): unknown {
   if (explicitExample !== undefined) return explicitExample;
   if (!properties)
     return rest.items ? [createExample(api, rest.items)] : rest.type === "string" ? "" : undefined;
-  const parts = Object.entries(properties).filter(([name]) => required.includes(name));
-  return Object.fromEntries(parts.map(([name, part]) => [name, createExample(api, part)]));
+  const requiredProperties = Object.entries(properties).filter(([name]) => required.includes(name));
+  return Object.fromEntries(
+    requiredProperties.map(([name, propertySchema]) => [name, createExample(api, propertySchema)]),
+  );
 }
 
-export function Prose({ text = "" }: { text?: string | undefined }) {
+export function DescriptionText({ text = "" }: { text?: string | undefined }) {
   const parts = text.split("`");
   return text === "" ? null : (
     <p>{parts.map((part, i) => (i % 2 === 1 ? <code key={part}>{part}</code> : part))}</p>
@@ -135,8 +139,10 @@ export interface OperationProps {
 export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
   const activeRequest = useSignal<AbortController | undefined>(undefined);
-  const parameters = (operation.parameters ?? []).map((part) => resolveRef<Parameter>(api, part));
-  const [body] = Object.values(operation.requestBody?.content ?? {});
+  const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
+    resolveRef<Parameter>(api, parameterOrRef),
+  );
+  const [bodyContent] = Object.values(operation.requestBody?.content ?? {});
 
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -146,12 +152,12 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     try {
       const form = new FormData(event.currentTarget as HTMLFormElement);
       const [url, headers] = buildUrlAndHeaders(path, parameters, form);
-      if (body) headers.set("content-type", "application/json");
+      if (bodyContent) headers.set("content-type", "application/json");
       const response = await fetch(url, {
         method,
         headers,
         signal: controller.signal,
-        ...(body && { body: String(form.get("body")) }),
+        ...(bodyContent && { body: String(form.get("body")) }),
       });
       responseText.value = `HTTP ${response.status}\n\n`;
       const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
@@ -181,16 +187,16 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
               defaultValue={required ? String(createExample(api, schema) ?? "") : ""}
             />
           </label>
-          <Prose text={description} />
+          <DescriptionText text={description} />
         </div>
       ))}
-      {body && (
+      {bodyContent && (
         <label>
           <span>Body</span>
           <textarea
             name="body"
             rows={6}
-            defaultValue={JSON.stringify(createExample(api, body.schema) ?? {}, null, 2)}
+            defaultValue={JSON.stringify(createExample(api, bodyContent.schema) ?? {}, null, 2)}
           />
         </label>
       )}

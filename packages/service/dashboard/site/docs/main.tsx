@@ -5,11 +5,11 @@ import "../styles/layout.css";
 import "../styles/docs.css";
 import {
   apiKey,
+  DescriptionText,
   describeType,
   formatSchema,
   type OpenApiDocument,
   type OperationProps,
-  Prose,
   TryItForm,
 } from "./api.tsx";
 
@@ -17,10 +17,10 @@ function ApiReference({ api }: { api: OpenApiDocument }) {
   const operations = Object.entries(api.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method, operation })),
   );
-  const groups = [...new Set(operations.map(({ operation }) => operation.tags?.[0] ?? "Other"))];
+  const tagNames = [...new Set(operations.map(({ operation }) => operation.tags?.[0] ?? "Other"))];
   return (
     <>
-      <Prose text={api.info.description} />
+      <DescriptionText text={api.info.description} />
       <label class="key">
         <span>API key for requests from this page (not stored)</span>
         <input
@@ -30,11 +30,11 @@ function ApiReference({ api }: { api: OpenApiDocument }) {
           onInput={(event) => (apiKey.value = event.currentTarget.value)}
         />
       </label>
-      {groups.map((group) => (
-        <section key={group}>
-          <h2>{group}</h2>
+      {tagNames.map((tagName) => (
+        <section key={tagName}>
+          <h2>{tagName}</h2>
           {operations
-            .filter(({ operation }) => (operation.tags?.[0] ?? "Other") === group)
+            .filter(({ operation }) => (operation.tags?.[0] ?? "Other") === tagName)
             .map((entry) => (
               <OperationEntry key={entry.operation.operationId} api={api} {...entry} />
             ))}
@@ -48,19 +48,19 @@ function OperationEntry(props: OperationProps) {
   const { api, path, method, operation } = props;
   const { operationId, summary, description, requestBody, responses, security = [] } = operation;
   const scopes = [...new Set(security.flatMap((requirement) => Object.values(requirement).flat()))];
-  const [body] = Object.values(requestBody?.content ?? {});
+  const [bodyContent] = Object.values(requestBody?.content ?? {});
   return (
     <details class="card operation" id={operationId} open={location.hash === `#${operationId}`}>
       <summary>
         <span class={`method ${method}`}>{method.toUpperCase()}</span> <code>{path}</code>{" "}
         <span>{summary}</span>
       </summary>
-      <Prose text={description} />
+      <DescriptionText text={description} />
       {scopes.length > 0 && <p class="muted">Requires {scopes.join(" or ")}.</p>}
-      {body && (
+      {bodyContent && (
         <>
           <h3>Body</h3>
-          <pre>{formatSchema(api, body.schema)}</pre>
+          <pre>{formatSchema(api, bodyContent.schema)}</pre>
         </>
       )}
       <h3>Try it</h3>
@@ -81,9 +81,9 @@ function OperationEntry(props: OperationProps) {
 }
 
 const container = document.getElementById("reference") as HTMLElement;
-const response = await fetch(new URL("./openapi.json", document.baseURI)).catch(() => undefined);
-if (response?.ok) {
-  render(<ApiReference api={(await response.json()) as OpenApiDocument} />, container);
+const openApiResponse = await fetch(new URL("./openapi.json", document.baseURI)).catch(() => undefined);
+if (openApiResponse?.ok) {
+  render(<ApiReference api={(await openApiResponse.json()) as OpenApiDocument} />, container);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
 } else
   container.textContent = "The service did not return its OpenAPI document. Reload the page to try again.";

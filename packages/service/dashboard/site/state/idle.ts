@@ -6,24 +6,24 @@ export const isIdle: Signal<boolean> = signal(false);
 export const activityEvents: EventTarget = new EventTarget();
 
 let lastActivityAt = 0;
-let timer: ReturnType<typeof setTimeout> | undefined;
+let idleTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Returns how long the tab had been idle at `time`. Negative if it's been used since. */
 export function idleMsAt(time: number): number {
   return time - lastActivityAt;
 }
 
-function setIdle(idle: boolean): void {
-  if (isIdle.peek() === idle) return;
-  isIdle.value = idle;
-  activityEvents.dispatchEvent(new Event(idle ? "unused" : "used"));
+function setIdle(isNowIdle: boolean): void {
+  if (isIdle.peek() === isNowIdle) return;
+  isIdle.value = isNowIdle;
+  activityEvents.dispatchEvent(new Event(isNowIdle ? "unused" : "used"));
 }
 
 function recordActivity(): void {
   if (document.hidden) return;
   lastActivityAt = Date.now();
-  clearTimeout(timer);
-  timer = setTimeout(() => setIdle(true), IDLE_AFTER_MS);
+  clearTimeout(idleTimer);
+  idleTimer = setTimeout(() => setIdle(true), IDLE_AFTER_MS);
   setIdle(false);
 }
 

@@ -6,7 +6,7 @@ import { hasProblem, type Run } from "./runs.ts";
  * Maximum requests per page of jobs. The service can return empty pages before the last one, so filling a page may take
  * several requests, and each one is billed.
  */
-const MAX_REQUESTS = 5;
+const MAX_REQUESTS_PER_PAGE = 5;
 const MIN_JOBS_PER_PAGE = 20;
 const RUNS_PER_ROW = 12;
 const MAX_HISTORY_RUNS = 200;
@@ -28,40 +28,40 @@ export async function loadJobs(
   startCursor: string | undefined,
   signal: AbortSignal,
 ): Promise<JobList> {
-  const rows = new Map<string, JobRow>();
+  const rowsByJob = new Map<string, JobRow>();
   let cursor = startCursor;
-  for (let request = 0; request < MAX_REQUESTS; request++) {
+  for (let requestCount = 0; requestCount < MAX_REQUESTS_PER_PAGE; requestCount++) {
     const response = await api.get<JobPageBody>("/v1/jobs", { prefix, cursor, limit: RUNS_PER_ROW }, signal);
-    for (const row of response.jobs) rows.set(row.job, row);
+    for (const row of response.jobs) rowsByJob.set(row.job, row);
     cursor = response.cursor;
-    if (cursor === undefined || rows.size >= MIN_JOBS_PER_PAGE) break;
+    if (cursor === undefined || rowsByJob.size >= MIN_JOBS_PER_PAGE) break;
   }
-  const sorted = [...rows.values()].sort(
+  const sortedRows = [...rowsByJob.values()].sort(
     (a, b) => Number(hasProblem(b)) - Number(hasProblem(a)) || (a.job < b.job ? -1 : 1),
   );
-  return { rows: sorted, cursor };
+  return { rows: sortedRows, cursor };
 }
 
 export async function loadJob(api: Api, job: string, signal: AbortSignal): Promise<JobDetails> {
   const response = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: MAX_HISTORY_RUNS }, signal);
   // Older service versions don't send `missed`.
   const { missed = [], ...details } = response;
-  const runs = [...response.runs, ...missed.map((at) => missedRun(job, at))];
+  const runs = [...response.runs, ...missed.map((scheduledTime) => createMissedRun(job, scheduledTime))];
   return { ...details, runs: runs.sort((a, b) => b.startedAt - a.startedAt) };
 }
 
 /** A placeholder for a scheduled run that was never delivered, for the calendar and table. */
-function missedRun(job: string, at: number): Run {
-  const occurrence = new Date(at).toISOString();
+function createMissedRun(job: string, scheduledTime: number): Run {
+  const occurrence = new Date(scheduledTime).toISOString();
   return {
     id: `missed ${occurrence}`,
     job,
     occurrence,
-    scheduledAt: at,
+    scheduledAt: scheduledTime,
     state: "missed",
     attempt: 0,
     fence: 0,
-    startedAt: at,
+    startedAt: scheduledTime,
     endedAt: null,
     host: null,
     metadata: null,

@@ -17,9 +17,9 @@ const HIDDEN_TIMEOUT_MS = 20_000;
  */
 const MIN_HEALTHY_STREAM_MS = 5000;
 
-export type LiveState = "connecting" | "live" | "reconnecting" | "offline" | "paused" | "off";
+export type EventStreamState = "connecting" | "live" | "reconnecting" | "offline" | "paused" | "off";
 
-export const liveState: Signal<LiveState> = signal("connecting");
+export const eventStreamState: Signal<EventStreamState> = signal("connecting");
 
 export interface WatchOptions {
   readonly api: Api;
@@ -30,19 +30,19 @@ export interface WatchOptions {
 }
 
 /** Returns a function that closes the stream. */
-export function watch(options: WatchOptions): () => void {
+export function watchLockEvents(options: WatchOptions): () => void {
   const controller = new AbortController();
-  void run(options, controller.signal);
+  void streamEvents(options, controller.signal);
   return () => controller.abort();
 }
 
-async function run(options: WatchOptions, stopSignal: AbortSignal): Promise<void> {
+async function streamEvents(options: WatchOptions, stopSignal: AbortSignal): Promise<void> {
   let lastEventId = "";
-  let failures = 0;
-  liveState.value = "connecting";
+  let failureCount = 0;
+  eventStreamState.value = "connecting";
   while (!stopSignal.aborted) {
     if (document.hidden || isIdle.peek()) {
-      liveState.value = "paused";
+      eventStreamState.value = "paused";
       await waitForTimeoutOrEvent(
         stopSignal,
         Number.POSITIVE_INFINITY,
@@ -51,20 +51,25 @@ async function run(options: WatchOptions, stopSignal: AbortSignal): Promise<void
       );
       continue;
     }
-    const connection = new AbortController();
-    const removeListeners = disconnectWhenInactive(connection, stopSignal);
+    const connectionController = new AbortController();
+    const removeListeners = disconnectWhenInactive(connectionController, stopSignal);
     let retryAfterMs = 0;
     try {
-      const response = await options.api.open("/v1/events", options.only, lastEventId, connection.signal);
+      const response = await options.api.open(
+        "/v1/events",
+        options.only,
+        lastEventId,
+        connectionController.signal,
+      );
       const openedAt = Date.now();
-      liveState.value = "live";
+      eventStreamState.value = "live";
       options.onOpen();
-      await readEvents(response, connection, options, (id) => {
+      await readEvents(response, connectionController, options, (id) => {
         lastEventId = id;
-        failures = 0;
+        failureCount = 0;
       });
       if (Date.now() - openedAt > MIN_HEALTHY_STREAM_MS) {
-        failures = 0;
+        failureCount = 0;
         continue; // Resume after the last event.
       }
     } catch (error) {
@@ -72,23 +77,23 @@ async function run(options: WatchOptions, stopSignal: AbortSignal): Promise<void
       if (isIdle.peek()) continue;
       if (error instanceof ApiError) retryAfterMs = error.retryAfterMs ?? 0;
       if (error instanceof ApiError && (error.status === 403 || error.status === 404)) {
-        liveState.value = "off";
+        eventStreamState.value = "off";
         return;
       }
     } finally {
       removeListeners();
-      connection.abort();
+      connectionController.abort();
     }
-    liveState.value = navigator.onLine ? "reconnecting" : "offline";
-    const backoffMs = Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** failures) * (0.5 + Math.random() / 2);
+    eventStreamState.value = navigator.onLine ? "reconnecting" : "offline";
+    const backoffMs = Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** failureCount) * (0.5 + Math.random() / 2);
     await waitForTimeoutOrEvent(stopSignal, Math.max(backoffMs, retryAfterMs), [window, "online"]);
-    failures += 1;
+    failureCount += 1;
   }
 }
 
 async function readEvents(
   response: Response,
-  connection: AbortController,
+  connectionController: AbortController,
   { onEvent, onOpen }: WatchOptions,
   onEventId: (id: string) => void,
 ): Promise<void> {
@@ -106,17 +111,17 @@ async function readEvents(
   const reader = (response.body as ReadableStream<Uint8Array>).getReader();
   const decoder = new TextDecoder();
   for (;;) {
-    const readTimer = setTimeout(() => connection.abort(), READ_TIMEOUT_MS);
+    const readTimer = setTimeout(() => connectionController.abort(), READ_TIMEOUT_MS);
     const { done, value } = await reader.read().finally(() => clearTimeout(readTimer));
     if (done) return;
     parser.feed(decoder.decode(value, { stream: true }));
   }
 }
 
-function disconnectWhenInactive(connection: AbortController, stopSignal: AbortSignal): () => void {
-  const cleanup = new AbortController();
-  const { signal } = cleanup;
-  const disconnect = () => connection.abort();
+function disconnectWhenInactive(connectionController: AbortController, stopSignal: AbortSignal): () => void {
+  const listenerController = new AbortController();
+  const { signal } = listenerController;
+  const disconnect = () => connectionController.abort();
   let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
   stopSignal.addEventListener("abort", disconnect, { signal });
   addEventListener("offline", disconnect, { signal });
@@ -131,6 +136,6 @@ function disconnectWhenInactive(connection: AbortController, stopSignal: AbortSi
   );
   return () => {
     clearTimeout(hiddenTimer);
-    cleanup.abort();
+    listenerController.abort();
   };
 }

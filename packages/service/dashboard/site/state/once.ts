@@ -4,12 +4,12 @@ import { canAccessName } from "../../../protocol/allowed-names.ts";
 import { ApiError } from "../api/client.ts";
 import type { Session } from "./session.ts";
 
-export function canReadKey({ me }: Session, key: string): boolean {
+export function canReadOnceKey({ me }: Session, key: string): boolean {
   return canAccessName(me, taskLock({ once: key }));
 }
 
 /** Returns `undefined` if the `once` key is free. */
-export async function loadKey(
+export async function loadOnceKey(
   { api }: Session,
   key: string,
   options?: { withResult: boolean },

@@ -3,7 +3,7 @@ export const IDLE_AFTER_MS = 120_000;
 const MAX_DELAY_MS = 600_000;
 
 /** Returns the polling delay. The delay grows while the tab is idle, because each request is billed. */
-export function getPollDelay(delayMs: number, idleMs: number): number {
-  if (idleMs < IDLE_AFTER_MS) return delayMs;
-  return Math.max(delayMs, Math.min(2 * idleMs, MAX_DELAY_MS));
+export function getPollDelay(baseDelayMs: number, idleMs: number): number {
+  if (idleMs < IDLE_AFTER_MS) return baseDelayMs;
+  return Math.max(baseDelayMs, Math.min(2 * idleMs, MAX_DELAY_MS));
 }

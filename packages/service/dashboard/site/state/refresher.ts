@@ -1,19 +1,19 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { ApiError, type Query } from "../api/client.ts";
+import { ApiError, type QueryParams } from "../api/client.ts";
 import { activityEvents, idleMsAt } from "./idle.ts";
 import { getPollDelay } from "./poll-interval.ts";
 import type { Session } from "./session.ts";
 
 export interface PollOptions {
   /** Maximum time between requests while the page is in use. */
-  readonly everyMs: number;
+  readonly pollIntervalMs: number;
   /** Minimum time between requests. */
   readonly minIntervalMs: number;
 }
 
 /** Polls at a limited rate and pauses while the page is hidden, because the operator pays for each request. */
-export class Refresher<T> {
+export class Poller<T> {
   readonly data: Signal<T | null> = signal(null);
   readonly error: Signal<ApiError | null> = signal(null);
   readonly #stopController = new AbortController();
@@ -21,7 +21,7 @@ export class Refresher<T> {
   #isRefreshRequested = false;
 
   constructor(load: (signal: AbortSignal) => Promise<T>, pollOptions: PollOptions) {
-    void this.#run(load, pollOptions);
+    void this.#pollLoop(load, pollOptions);
   }
 
   /** Reloads as soon as the rate limit allows. */
@@ -34,27 +34,27 @@ export class Refresher<T> {
     this.#stopController.abort();
   }
 
-  async #run(
+  async #pollLoop(
     load: (signal: AbortSignal) => Promise<T>,
-    { everyMs, minIntervalMs }: PollOptions,
+    { pollIntervalMs, minIntervalMs }: PollOptions,
   ): Promise<void> {
     const { signal: stopSignal } = this.#stopController;
-    for (let failures = 0; ; ) {
+    for (let failureCount = 0; ; ) {
       const startedAt = Date.now();
       this.#isRefreshRequested = false;
-      let delayMs = everyMs;
+      let delayMs = pollIntervalMs;
       try {
         const data = await load(stopSignal);
         if (stopSignal.aborted) return;
         this.data.value = data;
         this.error.value = null;
-        failures = 0;
+        failureCount = 0;
       } catch (error) {
         if (stopSignal.aborted) return;
         if (!(error instanceof ApiError)) throw error;
         this.error.value = error;
-        failures += 1;
-        delayMs = error.retryAfterMs ?? Math.min(30_000, 1000 * 2 ** failures);
+        failureCount += 1;
+        delayMs = error.retryAfterMs ?? Math.min(30_000, 1000 * 2 ** failureCount);
       }
       const endedAt = Date.now();
       for (;;) {
@@ -62,10 +62,10 @@ export class Refresher<T> {
         const remainingMs =
           (this.#isRefreshRequested ? Math.min(dueAt, startedAt + minIntervalMs) : dueAt) - Date.now();
         if (remainingMs <= 0 && !document.hidden) break;
-        const ms = remainingMs <= 0 ? Number.POSITIVE_INFINITY : remainingMs;
+        const timeoutMs = remainingMs <= 0 ? Number.POSITIVE_INFINITY : remainingMs;
         await waitForTimeoutOrEvent(
           stopSignal,
-          ms,
+          timeoutMs,
           [document, "visibilitychange"],
           [this.#refreshEvents, "poke"],
           [activityEvents, "used"],
@@ -78,39 +78,39 @@ export class Refresher<T> {
 
 export function waitForTimeoutOrEvent(
   stopSignal: AbortSignal,
-  ms: number,
+  timeoutMs: number,
   ...events: readonly (readonly [EventTarget, string])[]
 ): Promise<void> {
   return new Promise((resolve) => {
-    const cleanup = new AbortController();
-    const end = () => {
+    const listenerController = new AbortController();
+    const finishWait = () => {
       clearTimeout(timer);
-      cleanup.abort();
+      listenerController.abort();
       resolve();
     };
-    const timer = Number.isFinite(ms) ? setTimeout(end, ms) : undefined;
+    const timer = Number.isFinite(timeoutMs) ? setTimeout(finishWait, timeoutMs) : undefined;
     for (const [target, event] of [...events, [stopSignal, "abort"] as const])
-      target.addEventListener(event, end, { signal: cleanup.signal });
+      target.addEventListener(event, finishWait, { signal: listenerController.signal });
   });
 }
 
 export function useQuery<T extends object>(
   { api }: Session,
   path: string,
-  query: Query,
+  query: QueryParams,
   pollOptions: PollOptions,
-): Refresher<T> {
-  return useRefresher([api, path, JSON.stringify(query)], pollOptions, (signal) =>
+): Poller<T> {
+  return usePoller([api, path, JSON.stringify(query)], pollOptions, (signal) =>
     api.get<T>(path, query, signal),
   );
 }
 
-export function useRefresher<T>(
+export function usePoller<T>(
   deps: readonly unknown[],
   pollOptions: PollOptions,
   load: (signal: AbortSignal) => Promise<T>,
-): Refresher<T> {
-  const refresher = useMemo(() => new Refresher<T>(load, pollOptions), deps);
-  useEffect(() => () => refresher.stop(), [refresher]);
-  return refresher;
+): Poller<T> {
+  const poller = useMemo(() => new Poller<T>(load, pollOptions), deps);
+  useEffect(() => () => poller.stop(), [poller]);
+  return poller;
 }

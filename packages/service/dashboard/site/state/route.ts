@@ -14,21 +14,21 @@ export type ViewParams = Readonly<Record<string, string>>;
 export const viewParams: Signal<ViewParams> = signal(parseViewParams(location.hash));
 
 addEventListener("hashchange", () => {
-  const next = parseRoute(location.hash);
+  const nextRoute = parseRoute(location.hash);
   // Changing options must not reload the view.
-  if (JSON.stringify(next) !== JSON.stringify(route.value)) route.value = next;
+  if (JSON.stringify(nextRoute) !== JSON.stringify(route.value)) route.value = nextRoute;
   viewParams.value = parseViewParams(location.hash);
 });
 
 /** Updates options without adding a browser history entry. */
 export function setViewParams(changes: ViewParams): void {
   const [path = ""] = location.hash.split("?");
-  const next = new URLSearchParams(
+  const nextParams = new URLSearchParams(
     Object.entries({ ...viewParams.value, ...changes }).filter(([, value]) => value !== ""),
   );
-  const query = next.toString();
+  const query = nextParams.toString();
   history.replaceState(history.state, "", `${path || "#/"}${query === "" ? "" : `?${query}`}`);
-  viewParams.value = Object.fromEntries(next);
+  viewParams.value = Object.fromEntries(nextParams);
 }
 
 /** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */
@@ -44,10 +44,10 @@ function parseRoute(hash: string): Route {
   const path = (hash.split("?")[0] ?? "").replace(/^#\/?/, "");
   if (path === "once" || path === "jobs" || path === "overview" || path === "keys" || path === "audit")
     return { view: path };
-  const [, kind, encoded] = /^(locks|jobs)\/(.+)$/.exec(path) ?? [];
-  if (encoded === undefined) return { view: "locks" };
+  const [, kind, encodedName] = /^(locks|jobs)\/(.+)$/.exec(path) ?? [];
+  if (encodedName === undefined) return { view: "locks" };
   try {
-    return { view: kind === "jobs" ? "job" : "lock", name: decodeURIComponent(encoded) };
+    return { view: kind === "jobs" ? "job" : "lock", name: decodeURIComponent(encodedName) };
   } catch {
     return { view: "locks" }; // the URL was truncated
   }

@@ -27,19 +27,19 @@ const STATES_BY_SEVERITY: readonly RunState[] = [
 export function findWorstState(runs: readonly Run[]): RunState {
   const outcomes = new Map<string, RunState>();
   for (const { occurrence, state } of runs.toSorted((a, b) => a.startedAt - b.startedAt)) {
-    const previous = outcomes.get(occurrence);
-    if (previous === "succeeded" || (state === "skipped" && previous !== undefined)) continue;
+    const previousState = outcomes.get(occurrence);
+    if (previousState === "succeeded" || (state === "skipped" && previousState !== undefined)) continue;
     outcomes.set(occurrence, state);
   }
-  const seen = new Set(outcomes.values());
-  return STATES_BY_SEVERITY.find((state) => seen.has(state)) ?? "skipped";
+  const outcomeStates = new Set(outcomes.values());
+  return STATES_BY_SEVERITY.find((state) => outcomeStates.has(state)) ?? "skipped";
 }
 
 export function runDurationMs({ state, startedAt, endedAt }: Run): number | undefined {
   return state === "skipped" || endedAt === null ? undefined : endedAt - startedAt;
 }
 
-interface Job {
+interface JobStatus {
   readonly overdue: boolean;
   readonly lastSucceededAt: number | null;
   /** Missing from lists that omit runs. */
@@ -57,25 +57,28 @@ export function stateOfJob({
   overdue,
   runs = [],
   state = findLatestRun(runs)?.state ?? null,
-}: Job): RunState | null {
+}: JobStatus): RunState | null {
   return overdue && !hasFailed(state) ? "missed" : state;
 }
 
-export function hasProblem(job: Job): boolean {
+export function hasProblem(job: JobStatus): boolean {
   return job.overdue || hasFailed(stateOfJob(job)) || Boolean(job.error);
 }
 
 /** Returns an error's first meaningful line. Prisma errors, for example, have a blank line after the name. */
 export function summarizeError(error: string): string {
-  const [first = "", second] = error
+  const [firstLine = "", secondLine] = error
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "");
-  return second !== undefined && /^\S+:$/.test(first) ? `${first} ${second}` : first;
+  return secondLine !== undefined && /^\S+:$/.test(firstLine) ? `${firstLine} ${secondLine}` : firstLine;
 }
 
 /** Describes the job's problem. If it has both an error and missed runs, shows the error, which may be the cause. */
-export function describeProblem(job: Job, formatElapsed: (at: number) => string): string | undefined {
+export function describeProblem(
+  job: JobStatus,
+  formatElapsed: (timestamp: number) => string,
+): string | undefined {
   if (!hasProblem(job)) return undefined;
   const { lastSucceededAt, runs = [], error = findLatestRun(runs)?.error } = job;
   if (error) return summarizeError(error);

@@ -74,27 +74,27 @@ export function signOut(reason = ""): void {
  * Restores the session after a reload. Discards the saved API key only if the service rejects it, because a key is only
  * shown once and the user may not have a copy.
  */
-export async function restoreSession(failures = 0): Promise<void> {
-  const stored = sessionStorage.getItem(STORAGE_KEY);
-  if (stored === null) return;
-  const credentials = JSON.parse(stored) as Credentials;
-  const isStillCurrent = () => sessionStorage.getItem(STORAGE_KEY) === stored;
+export async function restoreSession(failureCount = 0): Promise<void> {
+  const storedCredentials = sessionStorage.getItem(STORAGE_KEY);
+  if (storedCredentials === null) return;
+  const credentials = JSON.parse(storedCredentials) as Credentials;
+  const areCredentialsCurrent = () => sessionStorage.getItem(STORAGE_KEY) === storedCredentials;
   try {
     const newSession = await createSession(credentials);
-    if (isStillCurrent()) activateSession(credentials, newSession);
+    if (areCredentialsCurrent()) activateSession(credentials, newSession);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (!isStillCurrent()) return;
+    if (!areCredentialsCurrent()) return;
     if (error.isRejection) return signOut(error.message);
     outageError.value = error;
-    const delayMs = error.retryAfterMs ?? Math.min(MAX_RETRY_MS, 1000 * 2 ** failures);
-    setTimeout(() => void restoreSession(failures + 1), delayMs);
+    const delayMs = error.retryAfterMs ?? Math.min(MAX_RETRY_MS, 1000 * 2 ** failureCount);
+    setTimeout(() => void restoreSession(failureCount + 1), delayMs);
   }
 }
 
 /** @throws ApiError if the switch fails. */
 export async function switchTenant(tenant: string): Promise<void> {
-  const stored = sessionStorage.getItem(STORAGE_KEY);
-  if (stored === null) return;
-  await signIn({ ...(JSON.parse(stored) as Credentials), tenant });
+  const storedCredentials = sessionStorage.getItem(STORAGE_KEY);
+  if (storedCredentials === null) return;
+  await signIn({ ...(JSON.parse(storedCredentials) as Credentials), tenant });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { buildLanes, buildSpans, describeCounts, eventRows } from "./spans.ts";
+import { buildLanes, buildSpans, describeEventCounts, groupEventRows } from "./spans.ts";
 
 let last = 0;
 const event = (
@@ -123,10 +123,10 @@ test("buildLanes puts overlapping spans in separate lanes and reuses a lane for 
   expect(buildLanes(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([["x", "z"], ["y"]]);
 });
 
-test("eventRows groups consecutive queue events, and gives acquired and lost events their own rows", () => {
+test("groupEventRows groups consecutive queue events, and gives acquired and lost events their own rows", () => {
   const types: LockEventBody["type"][] = ["acquired", "queued", "queued", "timed-out", "lost", "queued"];
   const events = types.map((type, at) => event(at, type, undefined));
-  expect(eventRows(events).map(describeCounts)).toEqual([
+  expect(groupEventRows(events).map(describeEventCounts)).toEqual([
     "1 queued",
     "1 lost",
     "1 timed-out, 2 queued",

@@ -27,36 +27,36 @@ type SpanEvent = Omit<LockEventBody, "id" | "name">;
  */
 export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
   const currentEvents = eventsFromInspection(inspection);
-  const spans = new Map<string, Span>();
+  const spansByHolder = new Map<string, Span>();
   const pastSpans: Span[] = [];
   for (const event of [...events, ...currentEvents]) {
     if (event.type === "broken" && event.holder === undefined) {
-      for (const span of spans.values()) if (span.heldFrom !== undefined) endSpan(span, event);
+      for (const span of spansByHolder.values()) if (span.heldFrom !== undefined) endSpan(span, event);
       continue;
     }
     if (event.holder === undefined) continue;
-    let span = spans.get(event.holder);
+    let span = spansByHolder.get(event.holder);
     if (span?.endedAt !== undefined && (event.type === "queued" || event.type === "acquired")) {
       pastSpans.push(span);
       span = undefined;
     }
     if (span === undefined) {
       span = { hash: event.holder, mode: event.mode ?? "exclusive", actor: event.actor };
-      spans.set(event.holder, span);
+      spansByHolder.set(event.holder, span);
     }
     applyEvent(span, event);
   }
-  const all = [...pastSpans, ...spans.values()];
+  const allSpans = [...pastSpans, ...spansByHolder.values()];
   if (inspection !== null)
-    for (const span of all) {
-      const isPresent = currentEvents.some(({ holder }) => holder === span.hash);
-      if (span.endedAt !== undefined || isPresent || findStart(span) >= inspection.asOf) continue;
+    for (const span of allSpans) {
+      const isStillActive = currentEvents.some(({ holder }) => holder === span.hash);
+      if (span.endedAt !== undefined || isStillActive || spanStartTime(span) >= inspection.asOf) continue;
       span.endedAt = inspection.asOf;
       if (span.heldFrom !== undefined) span.ending = "expired";
     }
   const isSemaphore = inspection?.kind === "semaphore" || events.some(({ kind }) => kind === "semaphore");
-  if (!isSemaphore) trimOverlappingHolds(all);
-  return all.sort((a, b) => findStart(a) - findStart(b));
+  if (!isSemaphore) trimOverlappingHolds(allSpans);
+  return allSpans.sort((a, b) => spanStartTime(a) - spanStartTime(b));
 }
 
 function eventsFromInspection(inspection: InspectionBody | null): SpanEvent[] {
@@ -77,15 +77,15 @@ function eventsFromInspection(inspection: InspectionBody | null): SpanEvent[] {
  * releases are recorded late and crashes aren't reported.
  */
 function trimOverlappingHolds(spans: readonly Span[]): void {
-  const held = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
-  held.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));
+  const holdSpans = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
+  holdSpans.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));
   let nextHoldAt = Number.POSITIVE_INFINITY;
   let nextExclusiveAt = Number.POSITIVE_INFINITY;
-  for (const span of held) {
+  for (const span of holdSpans) {
     const { heldFrom = 0, exclusiveFrom = Number.POSITIVE_INFINITY } = span;
-    const next = span.mode === "shared" ? nextExclusiveAt : nextHoldAt;
-    if (next < (span.endedAt ?? Number.POSITIVE_INFINITY)) {
-      span.endedAt = Math.max(heldFrom, next);
+    const nextConflictAt = span.mode === "shared" ? nextExclusiveAt : nextHoldAt;
+    if (nextConflictAt < (span.endedAt ?? Number.POSITIVE_INFINITY)) {
+      span.endedAt = Math.max(heldFrom, nextConflictAt);
       span.ending ??= "expired";
     }
     nextHoldAt = Math.min(nextHoldAt, heldFrom);
@@ -93,7 +93,7 @@ function trimOverlappingHolds(spans: readonly Span[]): void {
   }
 }
 
-export function findStart(span: Span): number {
+export function spanStartTime(span: Span): number {
   return span.waitedFrom ?? span.heldFrom ?? span.endedAt ?? 0;
 }
 
@@ -135,12 +135,12 @@ export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   const lanes: Span[][] = [];
   const laneFreeAt: number[] = [];
   for (const span of spans) {
-    const freeLane = laneFreeAt.findIndex((freeAt) => freeAt <= findStart(span));
-    const lane = freeLane === -1 ? lanes.length : freeLane;
-    const laneSpans = lanes[lane] ?? [];
+    const freeLaneIndex = laneFreeAt.findIndex((freeAt) => freeAt <= spanStartTime(span));
+    const laneIndex = freeLaneIndex === -1 ? lanes.length : freeLaneIndex;
+    const laneSpans = lanes[laneIndex] ?? [];
     laneSpans.push(span);
-    lanes[lane] = laneSpans;
-    laneFreeAt[lane] = span.endedAt ?? now + 1;
+    lanes[laneIndex] = laneSpans;
+    laneFreeAt[laneIndex] = span.endedAt ?? now + 1;
   }
   return lanes;
 }
@@ -151,20 +151,24 @@ export type EventRow = readonly [LockEventBody, ...LockEventBody[]];
 const WAITER_EVENT_TYPES = new Set<LockEventBody["type"]>(["queued", "timed-out", "withdrawn"]);
 
 /** Collapses consecutive waiter events into one row, so a long queue doesn't hide who held the lock. */
-export function eventRows(events: readonly LockEventBody[]): EventRow[] {
+export function groupEventRows(events: readonly LockEventBody[]): EventRow[] {
   const rows: [LockEventBody, ...LockEventBody[]][] = [];
   for (const event of events.toReversed()) {
-    const last = rows.at(-1);
-    if (last !== undefined && WAITER_EVENT_TYPES.has(event.type) && WAITER_EVENT_TYPES.has(last[0].type))
-      last.push(event);
+    const lastRow = rows.at(-1);
+    if (
+      lastRow !== undefined &&
+      WAITER_EVENT_TYPES.has(event.type) &&
+      WAITER_EVENT_TYPES.has(lastRow[0].type)
+    )
+      lastRow.push(event);
     else rows.push([event]);
   }
   return rows;
 }
 
 /** For example, `23 queued, 4 timed-out`. */
-export function describeCounts(row: EventRow): string {
-  const counts = new Map<string, number>();
-  for (const { type } of row) counts.set(type, (counts.get(type) ?? 0) + 1);
-  return [...counts].map(([type, count]) => `${count} ${type}`).join(", ");
+export function describeEventCounts(row: EventRow): string {
+  const countsByType = new Map<string, number>();
+  for (const { type } of row) countsByType.set(type, (countsByType.get(type) ?? 0) + 1);
+  return [...countsByType].map(([type, count]) => `${count} ${type}`).join(", ");
 }

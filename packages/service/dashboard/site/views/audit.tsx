@@ -1,18 +1,18 @@
 import type { AuditEntry } from "../../../protocol/index.ts";
-import { EmptyState, QueryResult, Table, Title } from "../components/primitives.tsx";
+import { EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
 import { SafeText } from "../components/text.tsx";
 import { AbsoluteTime } from "../components/values.tsx";
 import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 
 export function AuditView({ session }: { session: Session }) {
-  const pollOptions = { everyMs: 30_000, minIntervalMs: 5000 };
-  const audit = useQuery<{ entries: AuditEntry[] }>(session, "/v1/audit", { limit: 200 }, pollOptions);
+  const pollOptions = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
+  const auditQuery = useQuery<{ entries: AuditEntry[] }>(session, "/v1/audit", { limit: 200 }, pollOptions);
   return (
     <>
-      <Title>Audit log</Title>
+      <PageTitle>Audit log</PageTitle>
       <p class="muted">The last 200 admin actions and denied requests, newest first.</p>
-      <QueryResult from={audit}>
+      <QueryResult from={auditQuery}>
         {({ entries }) =>
           entries.length === 0 ? (
             <EmptyState title="No entries yet.">

@@ -4,20 +4,20 @@ import { Chart } from "../components/chart.tsx";
 import { ToggleGroup } from "../components/fields.tsx";
 import { dateTimeFormat, formatDuration, pluralize } from "../components/format.ts";
 import { LatestRun, Problem, ScheduleText } from "../components/job-table.tsx";
-import { DetailItem, EmptyState, QueryResult, Title } from "../components/primitives.tsx";
+import { DetailItem, EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
 import { RunCalendar } from "../components/run-calendar.tsx";
 import { RunTable } from "../components/run-table.tsx";
 import { Legend, RUN_ICONS, StatusIcon } from "../components/status-icons.tsx";
 import { SafeText } from "../components/text.tsx";
 import { RelativeTime } from "../components/values.tsx";
-import { buildCalendar, chooseUnit, slotName, type Unit } from "../state/calendar.ts";
+import { buildCalendar, type CalendarUnit, chooseUnit, formatSlotTime } from "../state/calendar.ts";
 import { type JobDetails, loadJob } from "../state/jobs.ts";
-import { useRefresher } from "../state/refresher.ts";
+import { usePoller } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";
 import { type Run, runDurationMs } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
-const POLL_OPTIONS = { everyMs: 10_000, minIntervalMs: 2000 };
+const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const UNIT_OPTIONS = [
   ["Minutes", "minutes"],
   ["Hours", "hours"],
@@ -25,7 +25,7 @@ const UNIT_OPTIONS = [
 ] as const;
 
 export function JobView({ session, name }: { session: Session; name: string }) {
-  const history = useRefresher<JobDetails>([session, name], POLL_OPTIONS, (signal) =>
+  const history = usePoller<JobDetails>([session, name], POLL_OPTIONS, (signal) =>
     loadJob(session.api, name, signal),
   );
   return (
@@ -34,9 +34,9 @@ export function JobView({ session, name }: { session: Session; name: string }) {
         <a href="#/jobs">← All jobs</a>
       </nav>
       <div class="lock-head">
-        <Title>
+        <PageTitle>
           <SafeText value={name} title={false} />
-        </Title>
+        </PageTitle>
       </div>
       <QueryResult from={history}>
         {(data) => (
@@ -48,8 +48,8 @@ export function JobView({ session, name }: { session: Session; name: string }) {
             ) : (
               <>
                 <Problem job={data} />
-                <Summary history={data} name={name} />
-                <Runs runs={data.runs} session={session} />
+                <JobSummary history={data} name={name} />
+                <RunHistory runs={data.runs} session={session} />
               </>
             )}
             <p class="muted small">Refreshes every 10 s while this tab is active.</p>
@@ -60,7 +60,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
   );
 }
 
-function Summary({ history, name }: { history: JobDetails; name: string }) {
+function JobSummary({ history, name }: { history: JobDetails; name: string }) {
   return (
     <dl class="facts">
       <DetailItem name="Latest run">
@@ -82,13 +82,13 @@ function Summary({ history, name }: { history: JobDetails; name: string }) {
   );
 }
 
-function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
-  const selectedUnit = useSignal<Unit | null>(null);
+function RunHistory({ runs, session }: { runs: readonly Run[]; session: Session }) {
+  const selectedUnit = useSignal<CalendarUnit | null>(null);
   const selectedSlotStart = useSignal<number | null>(null);
   const unit = selectedUnit.value ?? chooseUnit(runs, now.value);
   const calendar = buildCalendar(runs, unit, now.value);
   const slot = calendar.slots.find(({ from }) => from === selectedSlotStart.value);
-  const selectSlot = (from: number | null) => (selectedSlotStart.value = from);
+  const selectSlot = (slotStart: number | null) => (selectedSlotStart.value = slotStart);
   return (
     <>
       <section class="card" aria-labelledby="calendar">
@@ -107,7 +107,12 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
         {calendar.slots.length === 0 ? (
           <EmptyState title="No runs in this period." />
         ) : (
-          <RunCalendar calendar={calendar} unit={unit} selected={slot?.from ?? null} onChoose={selectSlot} />
+          <RunCalendar
+            calendar={calendar}
+            unit={unit}
+            selectedSlotStart={slot?.from ?? null}
+            onChoose={selectSlot}
+          />
         )}
         <Legend of={Object.entries(RUN_ICONS)} />
         <p class="muted small">
@@ -118,12 +123,12 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
       {listEndedRuns(runs).length > 0 && (
         <section class="card" aria-labelledby="durations">
           <h2 id="durations">Durations</h2>
-          <RunPlot runs={runs} />
+          <RunDurationChart runs={runs} />
         </section>
       )}
       <section class="card" aria-labelledby="runs">
         <div class="card-head">
-          <h2 id="runs">{slot === undefined ? "Runs" : `Runs for ${slotName(unit, slot.from)}`}</h2>
+          <h2 id="runs">{slot === undefined ? "Runs" : `Runs for ${formatSlotTime(unit, slot.from)}`}</h2>
           {slot !== undefined && (
             <button type="button" onClick={() => selectSlot(null)}>
               Show all {runs.length}
@@ -141,23 +146,34 @@ interface EndedRun {
   readonly ms: number;
 }
 
-function RunPlot({ runs }: { runs: readonly Run[] }) {
+function RunDurationChart({ runs }: { runs: readonly Run[] }) {
   const endedRuns = listEndedRuns(runs);
-  const max = Math.max(1, ...endedRuns.map(({ ms }) => ms)) * 1.1;
-  const [first = 0, last = first] = [endedRuns[0]?.run.startedAt, endedRuns.at(-1)?.run.startedAt];
-  const marginMs = Math.max(5000, (last - first) * 0.03);
-  const [from, to] = [first - marginMs, last + marginMs];
+  const maxDurationMs = Math.max(1, ...endedRuns.map(({ ms }) => ms)) * 1.1;
+  const [firstStartedAt = 0, lastStartedAt = firstStartedAt] = [
+    endedRuns[0]?.run.startedAt,
+    endedRuns.at(-1)?.run.startedAt,
+  ];
+  const marginMs = Math.max(5000, (lastStartedAt - firstStartedAt) * 0.03);
+  const [chartStart, chartEnd] = [firstStartedAt - marginMs, lastStartedAt + marginMs];
   // Draw failures last so successes don't cover them.
   const successRank = ({ run }: EndedRun) => Number(run.state === "succeeded");
   return (
-    <Chart label={summarizeDurations(endedRuns)} from={from} to={to} values={{ max, format: formatDuration }}>
+    <Chart
+      label={summarizeDurations(endedRuns)}
+      from={chartStart}
+      to={chartEnd}
+      yAxis={{ max: maxDurationMs, format: formatDuration }}
+    >
       {endedRuns
         .toSorted((a, b) => successRank(b) - successRank(a))
         .map(({ run, ms }) => (
           <span
             class="ran"
             data-tip={`${formatDuration(ms)}\n${run.state}${run.attempt > 1 ? `, attempt ${run.attempt}` : ""}\n${dateTimeFormat.format(run.startedAt)}`}
-            style={{ "--x": (run.startedAt - from) / (to - from), height: `${(100 * ms) / max}%` }}
+            style={{
+              "--x": (run.startedAt - chartStart) / (chartEnd - chartStart),
+              height: `${(100 * ms) / maxDurationMs}%`,
+            }}
             key={run.id}
           >
             <StatusIcon of={RUN_ICONS[run.state]} />
@@ -178,7 +194,7 @@ function listEndedRuns(runs: readonly Run[]): EndedRun[] {
 
 function summarizeDurations(endedRuns: readonly EndedRun[]): string {
   const durations = endedRuns.map(({ ms }) => ms).sort((a, b) => a - b);
-  const [shortest = 0] = durations;
-  const median = durations[durations.length >> 1] ?? 0;
-  return `Durations of ${endedRuns.length} runs: ${formatDuration(shortest)} to ${formatDuration(durations.at(-1) ?? 0)}, median ${formatDuration(median)}. See the Runs table for details.`;
+  const [shortestMs = 0] = durations;
+  const medianMs = durations[durations.length >> 1] ?? 0;
+  return `Durations of ${endedRuns.length} runs: ${formatDuration(shortestMs)} to ${formatDuration(durations.at(-1) ?? 0)}, median ${formatDuration(medianMs)}. See the Runs table for details.`;
 }

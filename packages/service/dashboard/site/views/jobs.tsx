@@ -2,55 +2,55 @@ import { useSignal } from "@preact/signals";
 import { Pager, SearchField, usePagination } from "../components/fields.tsx";
 import { formatCount, pluralize } from "../components/format.ts";
 import { JobTable } from "../components/job-table.tsx";
-import { EmptyState, QueryResult, Title } from "../components/primitives.tsx";
+import { EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
 import { RunAgainDialog } from "../components/run-again.tsx";
 import { type JobList, loadJobs } from "../state/jobs.ts";
-import { useRefresher } from "../state/refresher.ts";
+import { usePoller } from "../state/refresher.ts";
 import { viewParams } from "../state/route.ts";
 import { listFailures, type Run } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
-const POLL_OPTIONS = { everyMs: 30_000, minIntervalMs: 5000 };
+const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
 
 export function JobsView({ session }: { session: Session }) {
   const { begins: prefix = "" } = viewParams.value;
-  const pages = usePagination(prefix);
-  const { from } = pages;
-  const page = useRefresher<JobList>([session, prefix, from], POLL_OPTIONS, (signal) =>
-    loadJobs(session.api, prefix, from, signal),
+  const pagination = usePagination(prefix);
+  const { from: pageCursor } = pagination;
+  const jobsQuery = usePoller<JobList>([session, prefix, pageCursor], POLL_OPTIONS, (signal) =>
+    loadJobs(session.api, prefix, pageCursor, signal),
   );
 
   const runsToRerun = useSignal<readonly Run[] | null>(null);
   // Only each job's latest failure. The job page lists the rest.
-  const failures = session.canAdminister
-    ? (page.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
+  const failedRuns = session.canAdminister
+    ? (jobsQuery.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
     : [];
   return (
     <>
       <div class="card-head">
-        <Title>Jobs</Title>
-        {failures.length > 0 && (
-          <button type="button" onClick={() => (runsToRerun.value = failures)}>
-            Run {pluralize(failures.length, "failed job")} again…
+        <PageTitle>Jobs</PageTitle>
+        {failedRuns.length > 0 && (
+          <button type="button" onClick={() => (runsToRerun.value = failedRuns)}>
+            Run {pluralize(failedRuns.length, "failed job")} again…
           </button>
         )}
       </div>
       <search class="filters">
         <SearchField choice="begins" label="Job name starts with" maxLength={256} placeholder="nightly" />
       </search>
-      <QueryResult from={page} rows={6}>
+      <QueryResult from={jobsQuery} rows={6}>
         {(data) => (
           <>
             {data.rows.length === 0 ? (
-              <NoResults isFiltered={prefix !== ""} first={from === undefined} page={data} />
+              <NoResults isFiltered={prefix !== ""} first={pageCursor === undefined} page={data} />
             ) : (
               <JobTable rows={data.rows} />
             )}
             <footer class="table-foot">
               <p class="muted" aria-live="polite">
-                {data.rows.length > 0 && summarizePage(data, pages.before)}
+                {data.rows.length > 0 && summarizePage(data, pagination.before)}
               </p>
-              <Pager pages={pages} cursor={data.cursor} />
+              <Pager pages={pagination} cursor={data.cursor} />
               <p class="muted small">Refreshes every 30 s while this tab is active.</p>
             </footer>
           </>
@@ -68,9 +68,9 @@ export function JobsView({ session }: { session: Session }) {
 }
 
 function summarizePage({ rows, cursor }: JobList, pageIndex: number): string {
-  const jobs = pluralize(rows.length, "job");
-  if (pageIndex === 0 && cursor === undefined) return `${jobs}.`;
-  return `Page ${formatCount(pageIndex + 1)}: ${jobs}${cursor === undefined ? " (last page)" : ""}.`;
+  const jobCountText = pluralize(rows.length, "job");
+  if (pageIndex === 0 && cursor === undefined) return `${jobCountText}.`;
+  return `Page ${formatCount(pageIndex + 1)}: ${jobCountText}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
 interface NoResultsProps {
@@ -79,10 +79,10 @@ interface NoResultsProps {
   readonly page: JobList;
 }
 
-function NoResults({ isFiltered, first, page }: NoResultsProps) {
+function NoResults({ isFiltered, first: isFirstPage, page }: NoResultsProps) {
   if (page.cursor !== undefined) return <EmptyState title="No jobs on this page. Try the next page." />;
   if (isFiltered) return <EmptyState title="No jobs match this prefix." />;
-  if (!first) return <EmptyState title="There are no longer any jobs on this page." />;
+  if (!isFirstPage) return <EmptyState title="There are no longer any jobs on this page." />;
   return (
     <EmptyState title="No jobs have run yet.">
       <div>

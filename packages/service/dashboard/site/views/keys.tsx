@@ -3,7 +3,7 @@ import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
 import { Pager, SearchField, usePagination } from "../components/fields.tsx";
 import { formatDate, formatDuration, pluralize } from "../components/format.ts";
 import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/key-dialogs.tsx";
-import { EmptyState, QueryResult, Table, Title } from "../components/primitives.tsx";
+import { EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
 import { SafeText } from "../components/text.tsx";
 import { RelativeTime } from "../components/values.tsx";
 import { useQuery } from "../state/refresher.ts";
@@ -23,25 +23,28 @@ interface KeyPage {
   readonly cursor?: string;
 }
 
-export function KeysView({ session }: { session: Session }) {
-  const dialog = useSignal<DialogState | null>(null);
+export function ApiKeysView({ session }: { session: Session }) {
+  const dialogState = useSignal<DialogState | null>(null);
   const { contains = "" } = viewParams.value;
-  const pages = usePagination(contains);
-  const query = { contains, cursor: pages.from, limit: PAGE_SIZE };
-  const keys = useQuery<KeyPage>(session, "/v1/keys", query, { everyMs: 30_000, minIntervalMs: 0 });
-  const close = () => (dialog.value = null);
+  const pagination = usePagination(contains);
+  const query = { contains, cursor: pagination.from, limit: PAGE_SIZE };
+  const keysQuery = useQuery<KeyPage>(session, "/v1/keys", query, {
+    pollIntervalMs: 30_000,
+    minIntervalMs: 0,
+  });
+  const closeDialog = () => (dialogState.value = null);
   return (
     <>
       <div class="card-head">
-        <Title>API keys</Title>
-        <button type="button" class="primary" onClick={() => (dialog.value = { type: "create" })}>
+        <PageTitle>API keys</PageTitle>
+        <button type="button" class="primary" onClick={() => (dialogState.value = { type: "create" })}>
           New key…
         </button>
       </div>
       <search class="filters">
         <SearchField choice="contains" label="Search keys" maxLength={100} />
       </search>
-      <QueryResult from={keys}>
+      <QueryResult from={keysQuery}>
         {(data) => (
           <>
             {data.keys.length === 0 ? (
@@ -51,7 +54,7 @@ export function KeysView({ session }: { session: Session }) {
             ) : (
               <KeyTable
                 keys={data.keys.toReversed()}
-                onRevoke={(key) => (dialog.value = { type: "revoke", key })}
+                onRevoke={(key) => (dialogState.value = { type: "revoke", key })}
               />
             )}
             {data.total > 0 && (
@@ -59,31 +62,33 @@ export function KeysView({ session }: { session: Session }) {
                 <p class="muted" aria-live="polite">
                   {pluralize(data.total, "key")}, newest first.
                 </p>
-                <Pager pages={pages} cursor={data.cursor} />
+                <Pager pages={pagination} cursor={data.cursor} />
               </footer>
             )}
           </>
         )}
       </QueryResult>
-      {dialog.value?.type === "create" && (
+      {dialogState.value?.type === "create" && (
         <CreateKeyDialog
           session={session}
-          onClose={close}
+          onClose={closeDialog}
           onCreated={(key) => {
-            dialog.value = { type: "made", key };
-            keys.poke();
+            dialogState.value = { type: "made", key };
+            keysQuery.poke();
           }}
         />
       )}
-      {dialog.value?.type === "made" && <KeyCreatedDialog made={dialog.value.key} onClose={close} />}
-      {dialog.value?.type === "revoke" && (
+      {dialogState.value?.type === "made" && (
+        <KeyCreatedDialog made={dialogState.value.key} onClose={closeDialog} />
+      )}
+      {dialogState.value?.type === "revoke" && (
         <RevokeDialog
           session={session}
-          apiKey={dialog.value.key}
-          onClose={close}
+          apiKey={dialogState.value.key}
+          onClose={closeDialog}
           onRevoked={() => {
-            close();
-            keys.poke();
+            closeDialog();
+            keysQuery.poke();
           }}
         />
       )}

@@ -1,67 +1,67 @@
-import { candidateKeys, keyOfLock } from "@holdfast/sdk/internal";
+import { candidateKeys, keyFromLockName } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { buildPath } from "../api/client.ts";
-import { BreakDialog } from "../components/break-dialog.tsx";
+import { ForceReleaseDialog } from "../components/break-dialog.tsx";
 import { EventList } from "../components/event-list.tsx";
 import { formatCount, pluralize } from "../components/format.ts";
 import { HolderList, WaiterList } from "../components/holders-and-waiters.tsx";
 import { NodeVotes } from "../components/nodes.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { DetailItem, EmptyState, QueryResult, Title } from "../components/primitives.tsx";
+import { DetailItem, EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
 import { StatusLabel } from "../components/status-icons.tsx";
 import { SafeText } from "../components/text.tsx";
 import { Timeline } from "../components/timeline.tsx";
 import { FencingToken, KindLabel } from "../components/values.tsx";
-import { watch } from "../state/live.ts";
+import { watchLockEvents } from "../state/live.ts";
 import { useQuery } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 
 type Holder = InspectionBody["holders"][number];
 
-const POLL_OPTIONS = { everyMs: 5000, minIntervalMs: 400 };
+const POLL_OPTIONS = { pollIntervalMs: 5000, minIntervalMs: 400 };
 /** Loads the history without polling, because later events arrive on the stream. */
-const NO_POLLING = { everyMs: Number.POSITIVE_INFINITY, minIntervalMs: 0 };
+const NO_POLLING = { pollIntervalMs: Number.POSITIVE_INFINITY, minIntervalMs: 0 };
 const MAX_EVENTS = 500;
 
 export function LockView({ session, name }: { session: Session; name: string }) {
-  const inspection = useQuery<InspectionBody>(session, buildPath("locks", name), {}, POLL_OPTIONS);
-  const history = useQuery<HistoryBody>(session, "/v1/history", { name, limit: MAX_EVENTS }, NO_POLLING);
+  const inspectionQuery = useQuery<InspectionBody>(session, buildPath("locks", name), {}, POLL_OPTIONS);
+  const historyQuery = useQuery<HistoryBody>(session, "/v1/history", { name, limit: MAX_EVENTS }, NO_POLLING);
   const liveEvents = useSignal<readonly LockEventBody[]>([]);
   useEffect(
     () =>
-      watch({
+      watchLockEvents({
         api: session.api,
         only: { name },
         onOpen: () => {
-          inspection.poke();
-          history.poke();
+          inspectionQuery.poke();
+          historyQuery.poke();
         },
         onEvent: (event) => {
           liveEvents.value = [...liveEvents.value, event].slice(-MAX_EVENTS);
-          inspection.poke();
+          inspectionQuery.poke();
         },
       }),
     [],
   );
   // An event can appear in both the history and the stream, so deduplicate by ID.
-  const eventEntries = [...(history.data.value?.events ?? []), ...liveEvents.value].map(
+  const eventEntries = [...(historyQuery.data.value?.events ?? []), ...liveEvents.value].map(
     (event) => [event.id, event] as const,
   );
-  const events = [...new Map(eventEntries).values()].sort(byTime).slice(-MAX_EVENTS);
+  const events = [...new Map(eventEntries).values()].sort(compareEventsByTime).slice(-MAX_EVENTS);
   const releaseTarget = useSignal<{ readonly holder?: Holder } | null>(null);
   const resultText = useSignal("");
-  const lock = inspection.data.value;
+  const lock = inspectionQuery.data.value;
   return (
     <>
       <nav aria-label="Back">
         <a href="#/">← All locks</a>
       </nav>
       <div class="lock-head">
-        <Title>
+        <PageTitle>
           <SafeText value={name} title={false} />
-        </Title>
+        </PageTitle>
         {session.canAdminister && lock !== null && (
           <button
             type="button"
@@ -77,13 +77,13 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       <p class="said" role="status">
         {resultText.value}
       </p>
-      <QueryResult from={inspection}>
+      <QueryResult from={inspectionQuery}>
         {(lock) => (
           <>
             {mayBeOnceKey(lock) && (
               <OnceKeys session={session} keys={candidateKeys(name)} version={lock.held} />
             )}
-            <Summary lock={lock} />
+            <LockSummary lock={lock} />
             <div class="lock-now">
               <section class="card" aria-labelledby="holders">
                 <h2 id="holders">{lock.capacity > 1 || lock.holders.length > 1 ? "Holders" : "Holder"}</h2>
@@ -109,7 +109,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
               </section>
             )}
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
-            <EventList events={events} error={history.error.value} />
+            <EventList events={events} error={historyQuery.error.value} />
             <p class="muted small">
               Refreshes every 5 s and after each event on this lock while this tab is active.
             </p>
@@ -117,15 +117,15 @@ export function LockView({ session, name }: { session: Session; name: string }) 
         )}
       </QueryResult>
       {releaseTarget.value !== null && lock !== null && (
-        <BreakDialog
+        <ForceReleaseDialog
           session={session}
           lock={lock}
           holder={releaseTarget.value.holder}
           onClose={() => (releaseTarget.value = null)}
-          onBroken={(text) => {
+          onReleased={(text) => {
             releaseTarget.value = null;
             resultText.value = text;
-            inspection.poke();
+            inspectionQuery.poke();
           }}
         />
       )}
@@ -138,17 +138,17 @@ export function LockView({ session, name }: { session: Session; name: string }) 
  * skip the key lookup.
  */
 function mayBeOnceKey({ name, kind }: InspectionBody): boolean {
-  return kind === undefined || keyOfLock(name) !== undefined;
+  return kind === undefined || keyFromLockName(name) !== undefined;
 }
 
 /** Stale waiters are only counted among the first 100, because the rest have no details. */
-function queueText({ waiting, waiters }: InspectionBody): string {
+function describeQueue({ waiting, waiters }: InspectionBody): string {
   const staleCount = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
   return `${pluralize(waiting - staleCount, "waiter")}${staleCount === 0 ? "" : `, plus ${formatCount(staleCount)} stale`}`;
 }
 
-function Summary({ lock }: { lock: InspectionBody }) {
+function LockSummary({ lock }: { lock: InspectionBody }) {
   return (
     <dl class="facts">
       <DetailItem name="State">
@@ -165,7 +165,7 @@ function Summary({ lock }: { lock: InspectionBody }) {
           {formatCount(lock.used)} of {formatCount(lock.capacity)}
         </DetailItem>
       )}
-      <DetailItem name="Queue">{queueText(lock)}</DetailItem>
+      <DetailItem name="Queue">{describeQueue(lock)}</DetailItem>
       <DetailItem name="Last fencing token">
         {lock.lastFence === 0 ? <span class="muted">none</span> : <FencingToken value={lock.lastFence} />}
       </DetailItem>
@@ -177,7 +177,7 @@ function Summary({ lock }: { lock: InspectionBody }) {
  * Sorts events by time, then by ID. IDs alone aren't enough, because an expiration only gets its ID when it's detected,
  * which can be after later events.
  */
-function byTime(a: LockEventBody, b: LockEventBody): number {
+function compareEventsByTime(a: LockEventBody, b: LockEventBody): number {
   const [timeA = 0, sequenceA = 0] = a.id.split("-").map(Number);
   const [timeB = 0, sequenceB = 0] = b.id.split("-").map(Number);
   return a.at - b.at || timeA - timeB || sequenceA - sequenceB;

@@ -7,15 +7,15 @@ import { FreshnessNotice } from "../components/freshness.tsx";
 import { HolderHistory } from "../components/holder-history.tsx";
 import { LockTable, SORT_KEYS, type SortKey } from "../components/lock-table.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { EmptyState, QueryResult, Title } from "../components/primitives.tsx";
+import { EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
 import { ProblemsPanel } from "../components/problems-panel.tsx";
 import { SafeText } from "../components/text.tsx";
-import { watch } from "../state/live.ts";
+import { watchLockEvents } from "../state/live.ts";
 import { useQuery } from "../state/refresher.ts";
 import { linkTo, setViewParams, type ViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
-const POLL_OPTIONS = { everyMs: 10_000, minIntervalMs: 2000 };
+const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const KIND_OPTIONS = [
   ["", "all kinds"],
   ["mutex", "mutexes"],
@@ -26,30 +26,30 @@ const KIND_OPTIONS = [
 export function LocksView({ session }: { session: Session }) {
   const filter = parseFilter(viewParams.value);
   const { prefix, contains, kind, holder, queue, sort } = filter;
-  const pages = usePagination(JSON.stringify(filter));
-  const { from } = pages;
+  const pagination = usePagination(JSON.stringify(filter));
+  const { from: pageCursor } = pagination;
 
-  const query = { ...filter, cursor: from, limit: PAGE_SIZE };
-  const page = useQuery<LockPageBody>(session, "/v1/locks", query, POLL_OPTIONS);
+  const query = { ...filter, cursor: pageCursor, limit: PAGE_SIZE };
+  const locksQuery = useQuery<LockPageBody>(session, "/v1/locks", query, POLL_OPTIONS);
   useEffect(
     () =>
-      watch({
+      watchLockEvents({
         api: session.api,
         only: { prefix },
-        onOpen: () => page.poke(),
+        onOpen: () => locksQuery.poke(),
         onEvent: ({ name, type }) => {
-          const { locks = [], cursor } = page.data.peek() ?? {};
-          const isNew = cursor === undefined && (type === "acquired" || type === "queued");
-          if (isNew || locks.some((row) => row.name === name)) page.poke();
+          const { locks = [], cursor } = locksQuery.data.peek() ?? {};
+          const mayAddRow = cursor === undefined && (type === "acquired" || type === "queued");
+          if (mayAddRow || locks.some((row) => row.name === name)) locksQuery.poke();
         },
       }),
-    [session, prefix, page],
+    [session, prefix, locksQuery],
   );
 
-  const data = page.data.value;
+  const data = locksQuery.data.value;
   return (
     <>
-      <Title>Locks</Title>
+      <PageTitle>Locks</PageTitle>
       <search class="filters">
         <SearchField choice="begins" label="Name starts with" maxLength={512} placeholder="invoice:" />
         <SearchField choice="contains" label="Name contains" maxLength={512} placeholder="any text" />
@@ -78,12 +78,14 @@ export function LocksView({ session }: { session: Session }) {
           <span>Has waiters</span>
         </label>
       </search>
-      {!isFiltered(filter) && sort === "name" && from === undefined && <ProblemsPanel session={session} />}
+      {!isFiltered(filter) && sort === "name" && pageCursor === undefined && (
+        <ProblemsPanel session={session} />
+      )}
       {data !== null && <FreshnessNotice page={data} />}
-      <QueryResult from={page} rows={8}>
+      <QueryResult from={locksQuery} rows={8}>
         {({ locks, complete = true }) =>
           locks.length === 0 ? (
-            complete && <NoResults filter={filter} first={from === undefined} />
+            complete && <NoResults filter={filter} first={pageCursor === undefined} />
           ) : (
             <LockTable rows={locks} sort={sort} />
           )
@@ -94,10 +96,10 @@ export function LocksView({ session }: { session: Session }) {
       {data !== null && (
         <footer class="table-foot">
           <p class="muted" aria-live="polite">
-            {(data.locks.length > 0 || pages.before > 0) &&
-              summarizePage(data, contains !== "", pages.before)}
+            {(data.locks.length > 0 || pagination.before > 0) &&
+              summarizePage(data, contains !== "", pagination.before)}
           </p>
-          <Pager pages={pages} cursor={data.cursor} />
+          <Pager pages={pagination} cursor={data.cursor} />
           <p class="muted small">
             Refreshes every 10 s while this tab is active. Events on these locks trigger a refresh sooner, at
             most every 2 s.
@@ -117,7 +119,7 @@ function summarizePage(page: LockPageBody, isSearch: boolean, pageIndex: number)
   return `Page ${formatCount(pageIndex + 1)}: ${pluralize(locks.length, "lock")} of ${formatCount(total)}${incompleteText}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
-function NoResults({ filter, first }: { filter: Filter; first: boolean }) {
+function NoResults({ filter, first: isFirstPage }: { filter: LockFilter; first: boolean }) {
   const { prefix, contains, kind, holder, queue } = filter;
   if (`${contains}${kind}${holder}${queue}` !== "")
     return <EmptyState title="No matching locks are in use." />;
@@ -129,7 +131,7 @@ function NoResults({ filter, first }: { filter: Filter; first: boolean }) {
         </a>
       </EmptyState>
     );
-  if (!first) return <EmptyState title="There are no longer any locks on this page." />;
+  if (!isFirstPage) return <EmptyState title="There are no longer any locks on this page." />;
   return (
     <EmptyState title="No locks are in use.">
       <p>
@@ -142,7 +144,7 @@ function NoResults({ filter, first }: { filter: Filter; first: boolean }) {
 
 const PAGE_SIZE = 50;
 
-interface Filter {
+interface LockFilter {
   readonly prefix: string;
   readonly contains: string;
   readonly kind: string;
@@ -159,7 +161,7 @@ function parseFilter({
   holder = "",
   queue = "",
   sort,
-}: ViewParams): Filter {
+}: ViewParams): LockFilter {
   return {
     prefix: begins,
     contains,
@@ -170,6 +172,6 @@ function parseFilter({
   };
 }
 
-function isFiltered({ prefix, contains, kind, holder, queue }: Filter): boolean {
+function isFiltered({ prefix, contains, kind, holder, queue }: LockFilter): boolean {
   return `${prefix}${contains}${kind}${holder}${queue}` !== "";
 }

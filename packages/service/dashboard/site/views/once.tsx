@@ -4,8 +4,8 @@ import { ApiError } from "../api/client.ts";
 import { useFormSubmit } from "../components/dialog.tsx";
 import { SearchField, ToggleGroup } from "../components/fields.tsx";
 import { OnceKeys } from "../components/once-keys.tsx";
-import { EmptyState, Title } from "../components/primitives.tsx";
-import { canReadKey } from "../state/once.ts";
+import { EmptyState, PageTitle } from "../components/primitives.tsx";
+import { canReadOnceKey } from "../state/once.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
@@ -15,20 +15,20 @@ const SEARCH_MODES = [
 ] as const;
 
 export function OnceView({ session }: { session: Session }) {
-  const { find = "" } = viewParams.value;
+  const { find: searchMode = "" } = viewParams.value;
   return (
     <>
-      <Title>Once</Title>
+      <PageTitle>Once</PageTitle>
       <p class="muted">Find out why a webhook or request was skipped, and allow it to run again.</p>
       <div>
         <ToggleGroup
           label="Search by"
           options={SEARCH_MODES}
-          value={find}
+          value={searchMode}
           onChoose={(mode) => setViewParams({ find: mode })}
         />
       </div>
-      {find === "request" ? <SearchByRequest session={session} /> : <SearchByKey session={session} />}
+      {searchMode === "request" ? <SearchByRequest session={session} /> : <SearchByKey session={session} />}
     </>
   );
 }
@@ -111,7 +111,7 @@ function SearchResults({
   children: string;
 }) {
   if (keys.length === 0) return <EmptyState title="This value is too long to be a once key." />;
-  if (!keys.some((key) => canReadKey(session, key)))
+  if (!keys.some((key) => canReadOnceKey(session, key)))
     return (
       <EmptyState title="Your API key doesn't have permission to view this.">
         Your API key needs a prefix that covers this once key's full name, which starts with "once:".

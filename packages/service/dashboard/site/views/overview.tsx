@@ -2,8 +2,8 @@ import type { OverviewBody } from "../../../protocol/index.ts";
 import { Chart } from "../components/chart.tsx";
 import { ToggleGroup } from "../components/fields.tsx";
 import { formatCount, formatDuration, formatPercent, formatTime } from "../components/format.ts";
-import { Nodes } from "../components/nodes.tsx";
-import { DetailItem, EmptyState, QueryResult, Table, Title } from "../components/primitives.tsx";
+import { QuorumNodesPanel } from "../components/nodes.tsx";
+import { DetailItem, EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
 import { type Color, Legend } from "../components/status-icons.tsx";
 import { useQuery } from "../state/refresher.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
@@ -20,42 +20,47 @@ export function OverviewView({ session }: { session: Session }) {
   // Stored in the URL so it survives switching tenants.
   const { minutes = "60" } = viewParams.value;
   const shownMinutes = TIME_RANGES.find(([, rangeMinutes]) => String(rangeMinutes) === minutes)?.[1] ?? 60;
-  const pollOptions = { everyMs: 30_000, minIntervalMs: 5000 };
-  const overview = useQuery<OverviewBody>(session, "/v1/overview", { minutes: shownMinutes }, pollOptions);
+  const pollOptions = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
+  const overviewQuery = useQuery<OverviewBody>(
+    session,
+    "/v1/overview",
+    { minutes: shownMinutes },
+    pollOptions,
+  );
   return (
     <>
       <div class="card-head">
-        <Title>Overview</Title>
+        <PageTitle>Overview</PageTitle>
         <ToggleGroup
           label="Time range"
           options={TIME_RANGES}
           value={shownMinutes}
-          onChoose={(selected) => setViewParams({ minutes: String(selected) })}
+          onChoose={(selectedMinutes) => setViewParams({ minutes: String(selectedMinutes) })}
         />
       </div>
-      <Nodes session={session} />
-      <QueryResult from={overview} rows={6}>
-        {(data) => <Plots data={data} />}
+      <QuorumNodesPanel session={session} />
+      <QueryResult from={overviewQuery} rows={6}>
+        {(data) => <OverviewCharts data={data} />}
       </QueryResult>
     </>
   );
 }
 
-type Minute = OverviewBody["minutes"][number];
+type MinuteStats = OverviewBody["minutes"][number];
 
-interface PlotProps {
+interface MetricChartProps {
   readonly title: string;
   readonly description: string;
   readonly lines: readonly (readonly [
     label: string,
     color: Color,
-    value: (minute: Minute) => number | undefined,
+    getValue: (minute: MinuteStats) => number | undefined,
   ])[];
   /** Draws the first series as bars and formats values as integers. */
   readonly isCount?: true;
 }
 
-const PLOTS: readonly PlotProps[] = [
+const METRIC_CHARTS: readonly MetricChartProps[] = [
   {
     title: "Acquisitions per minute",
     description: "Contended: acquisitions that had to wait, plus waits that timed out.",
@@ -81,10 +86,10 @@ const PLOTS: readonly PlotProps[] = [
   },
 ];
 
-function Plots({ data }: { data: OverviewBody }) {
-  const sum = (field: "grants" | "contended" | "losses") =>
+function OverviewCharts({ data }: { data: OverviewBody }) {
+  const sumField = (field: "grants" | "contended" | "losses") =>
     data.minutes.reduce((total, minute) => total + minute[field], 0);
-  const [grants, contended, losses] = [sum("grants"), sum("contended"), sum("losses")];
+  const [grants, contended, losses] = [sumField("grants"), sumField("contended"), sumField("losses")];
   const worstWaitMs = Math.max(...data.minutes.map(({ waitP99Ms = -1 }) => waitP99Ms));
   if (grants + contended + losses === 0)
     return (
@@ -109,8 +114,8 @@ function Plots({ data }: { data: OverviewBody }) {
         </p>
       )}
       <div class="plots">
-        {PLOTS.map((plot) => (
-          <Plot {...plot} minutes={data.minutes} key={plot.title} />
+        {METRIC_CHARTS.map((plot) => (
+          <MetricChart {...plot} minutes={data.minutes} key={plot.title} />
         ))}
       </div>
       <p class="muted small">Refreshes every 30 s while this tab is active.</p>
@@ -118,12 +123,18 @@ function Plots({ data }: { data: OverviewBody }) {
   );
 }
 
-function Plot({ title, description, lines, isCount, minutes }: PlotProps & { minutes: readonly Minute[] }) {
+function MetricChart({
+  title,
+  description,
+  lines,
+  isCount,
+  minutes,
+}: MetricChartProps & { minutes: readonly MinuteStats[] }) {
   const format = isCount ? formatCount : formatDuration;
   const formatValue = (value: number | undefined) => (value === undefined ? "–" : format(value));
-  const from = minutes[0]?.at ?? 0;
+  const chartStart = minutes[0]?.at ?? 0;
   const minuteCount = minutes.length;
-  const max =
+  const maxValue =
     Math.max(1, ...lines.flatMap(([, , value]) => minutes.map((minute) => value(minute) ?? 0))) * 1.1;
   return (
     <figure class="plot card">
@@ -132,10 +143,10 @@ function Plot({ title, description, lines, isCount, minutes }: PlotProps & { min
         <p class="muted">{description}</p>
         <Legend of={lines.map(([label, color]) => [label, ["square", color]])} />
       </figcaption>
-      <Chart from={from} to={from + minuteCount * 60_000} values={{ max, format }}>
+      <Chart from={chartStart} to={chartStart + minuteCount * 60_000} yAxis={{ max: maxValue, format }}>
         <svg
           class="lines"
-          viewBox={`0 0 ${minuteCount} ${max}`}
+          viewBox={`0 0 ${minuteCount} ${maxValue}`}
           preserveAspectRatio="none"
           aria-hidden="true"
         >
@@ -184,19 +195,19 @@ function Plot({ title, description, lines, isCount, minutes }: PlotProps & { min
   );
 }
 
-type Values = readonly (number | undefined)[];
+type SeriesValues = readonly (number | undefined)[];
 
 /** One x-axis unit is one minute. */
-function barsPath(values: Values): string {
+function barsPath(values: SeriesValues): string {
   return values.map((value, index) => (value ? `M${index + 0.15} 0V${value}h.7V0Z` : "")).join("");
 }
 
 /** Leaves gaps for missing values. */
-function linePath(values: Values): string {
+function linePath(values: SeriesValues): string {
   return values
     .map((value, index) => {
-      const isFirst = values[index - 1] === undefined;
-      return value === undefined ? "" : `${isFirst ? "M" : "L"}${index + 0.2} ${value}h.6`;
+      const startsSegment = values[index - 1] === undefined;
+      return value === undefined ? "" : `${startsSegment ? "M" : "L"}${index + 0.2} ${value}h.6`;
     })
     .join("");
 }

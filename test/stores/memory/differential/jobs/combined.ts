@@ -1,4 +1,4 @@
-import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/target.ts";
 import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import {
@@ -20,7 +20,7 @@ export function acquireAndBegin(
 ): JobOperation {
   const { task, id, lockAtMostForMs, keepForMs, fingerprint } = delivery;
   const request = { task, id, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt, shareFailure };
-  const terms = { ...UNQUEUED, ttlMs };
+  const terms = { ...UNQUEUED_TERMS, ttlMs };
   return {
     text: `${id} locks for ${ttlMs} ms and begins: ${formatRequest(request)}`,
     async run(state) {
@@ -63,7 +63,7 @@ export function acquireAndBeginJob(
   const { id } = delivery;
   const name = chooseLockName(delivery.task, delivery.lock);
   const request = { ...delivery, ends, wouldQueue };
-  const terms = { ...UNQUEUED, ttlMs };
+  const terms = { ...UNQUEUED_TERMS, ttlMs };
   return {
     text: `${id} arrives, locks for ${ttlMs} ms and begins: ${formatRequest(request)}`,
     async run(state) {

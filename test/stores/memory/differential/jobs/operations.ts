@@ -1,4 +1,4 @@
-import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/target.ts";
 import { chooseLockName } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import type { Operation } from "../compare.ts";
@@ -24,7 +24,7 @@ export function acquire(delivery: Delivery, ttlMs: number): JobOperation {
       // The lock sequences already cover retried acquires.
       if (state.fences.has(delivery.id)) return;
       const reply = await state.send(({ locks }) =>
-        locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED, ttlMs }, "try", 0, {}),
+        locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED_TERMS, ttlMs }, "try", 0, {}),
       );
       if (typeof reply === "object" && reply.status === "granted") state.fences.set(delivery.id, reply.fence);
     },

@@ -6,8 +6,8 @@ import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/onc
 import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/combined-job-commands.ts";
 import {
   jobKeys,
-  jobLock,
-  listKeys,
+  jobListKeys,
+  jobLockName,
   onceChannel,
   taskKeys,
   taskLock,
@@ -118,11 +118,11 @@ export class JobSequenceState {
   #deleteExpiredOnServer(): void {
     const step = this.sides.step();
     const [record = "", ...history] = jobKeys(NAMESPACE, JOB);
-    const locks = [jobLock(JOB), ...this.tasks.map(taskLock)];
+    const locks = [jobLockName(JOB), ...this.tasks.map(taskLock)];
     deleteOnServer(this.sides, [
       ...this.tasks.flatMap((task) => (findTask(step, task) ? [] : taskKeys(NAMESPACE, task).slice(0, 1))),
       ...locks.flatMap((name) => (namesTable(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
-      ...(jobsTable(step).get(JOB) ? [] : [record, ...listKeys(NAMESPACE)]),
+      ...(jobsTable(step).get(JOB) ? [] : [record, ...jobListKeys(NAMESPACE)]),
       ...(historiesTable(step).get(JOB) ? [] : history),
     ]);
   }

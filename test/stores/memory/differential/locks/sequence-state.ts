@@ -4,7 +4,7 @@ import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scr
 import { hasSubscriber } from "../../../../../packages/sdk/stores/memory/database/database.ts";
 import { namesTable } from "../../../../../packages/sdk/stores/memory/database/names.ts";
 import { findLock, type Lock, type Waiter } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
-import { listQueue } from "../../../../../packages/sdk/stores/memory/lock/queue.ts";
+import { listActiveWaiters } from "../../../../../packages/sdk/stores/memory/lock/queue.ts";
 import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableReply,
@@ -46,7 +46,7 @@ export class LockSequenceState {
 
   queue(name: string): Waiter[] {
     const lock = this.lock(name);
-    return lock ? listQueue(lock) : [];
+    return lock ? listActiveWaiters(lock) : [];
   }
 
   /** Returns `value` from the move's first run, so duplicates use the same arguments. */
