@@ -16,7 +16,7 @@ const PROTOCOL = join(ROOT, "packages/service/protocol/");
 /** Schema constructors, which the lock service calls on import. */
 const SCHEMA_FACTORIES = ["z", "keyInfo"];
 
-/** Node-only globals, plus `eval`, which Workers forbid. `core/platform.ts` checks whether `process` exists. */
+/** Node-only globals, plus `eval`, which Workers forbid. `core/platform-and-env.ts` checks whether `process` exists. */
 const FORBIDDEN_GLOBALS = [
   "process",
   "Buffer",

@@ -9,7 +9,7 @@ if (!existsSync(join(import.meta.dirname, "../packages/cli/node_modules")))
   execFileSync(process.execPath, [join(import.meta.dirname, "setup.mjs")], {
     stdio: ["ignore", 2, 2],
   });
-const { run } = await import("../packages/cli/program.ts");
+const { run } = await import("../packages/cli/commander-program.ts");
 
 // The old script also accepted --url and --tenant before the command.
 const args = process.argv.slice(2);

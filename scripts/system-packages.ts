@@ -1,5 +1,5 @@
-import { isCi } from "../packages/dev/testing/node/engines.ts";
 import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis-process.ts";
+import { isCi } from "../packages/dev/testing/node/redis-test-engines.ts";
 import { installOnDebian } from "./installers/debian.ts";
 import { installRedisServer } from "./installers/redis-server.ts";
 

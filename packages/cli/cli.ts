@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import manifest from "../../package.json" with { type: "json" };
-import { run } from "./program.ts";
+import { run } from "./commander-program.ts";
 
 // EPIPE isn't a failure: a reader may close the pipe early, as in `holdfast ls | head`.
 process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { run } from "./program.ts";
+import { run } from "./commander-program.ts";
 
 afterEach(() => {
   vi.unstubAllEnvs();

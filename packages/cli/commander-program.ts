@@ -1,6 +1,6 @@
 import tab from "@bomb.sh/tab/commander";
 import { Command, CommanderError } from "commander";
-import { Signalled } from "./child/signals.ts";
+import { Signalled } from "./child/signal-listener.ts";
 import { breakCommand } from "./commands/break.ts";
 import type { CliContext } from "./commands/common-options.ts";
 import { doctorCommand } from "./commands/doctor.ts";
@@ -12,8 +12,8 @@ import { historyCommand, lsCommand } from "./commands/ls-and-history.ts";
 import { removeJobCommand } from "./commands/remove-job.ts";
 import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
-import { EXIT, toFailure, usageError } from "./failure.ts";
-import { printMessage } from "./output/text.ts";
+import { EXIT, toFailure, usageError } from "./failures-and-exit-codes.ts";
+import { printMessage } from "./output/terminal-text.ts";
 
 const COMMANDS = [
   lockCommand,

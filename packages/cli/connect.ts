@@ -9,13 +9,13 @@ import {
   readNamespace,
   UPSTASH_VARIABLES,
 } from "@holdfast/sdk/internal";
-import { trackBackgroundWork, waitAtMost } from "./background.ts";
-import { type DoctorDatabase, restDatabase, tcpDatabase } from "./doctor/database.ts";
-import { checkConnectionValue, type Environment, loadEnvironment } from "./environment.ts";
-import { EXIT, Failure, usageError } from "./failure.ts";
-import { databaseOnceKeys, type OnceKeys, serviceOnceKeys } from "./once-keys.ts";
-import { useProxy } from "./proxy.ts";
-import { tcpStore } from "./tcp-store.ts";
+import { trackBackgroundWork, waitAtMost } from "./background-work.ts";
+import { type DoctorDatabase, restDatabase, tcpDatabase } from "./doctor/database-client.ts";
+import { EXIT, Failure, usageError } from "./failures-and-exit-codes.ts";
+import { useProxy } from "./http-proxy.ts";
+import { checkConnectionValue, type Environment, loadEnvironment } from "./load-environment.ts";
+import { databaseOnceKeys, type OnceKeys, serviceOnceKeys } from "./manage-once-keys.ts";
+import { tcpStore } from "./redis-tcp-store.ts";
 
 export interface ConnectOptions {
   readonly connection?: string;

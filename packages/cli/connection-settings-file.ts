@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "dotenv";
-import { EXIT, Failure } from "./failure.ts";
-import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
+import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
+import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
 const VARIABLE_NAME_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
 const ANY_NAME_PATTERN = new RegExp(VARIABLE_NAME_SOURCE, "gu");

@@ -1,7 +1,7 @@
 import { constants } from "node:os";
 import { HoldfastError } from "@holdfast/sdk";
-import { formatDuration } from "./output/text.ts";
-import { proxyHint } from "./proxy.ts";
+import { proxyHint } from "./http-proxy.ts";
+import { formatDuration } from "./output/terminal-text.ts";
 
 /** The CLI's own exit codes, based on sysexits.h and flock(1). The `-E` flag overrides `conflict`. */
 export const EXIT = {

@@ -10,7 +10,7 @@ import {
   toInspection,
 } from "@holdfast/sdk/internal";
 import type { LockPageBody } from "@holdfast/service/protocol";
-import { formatDuration } from "./output/text.ts";
+import { formatDuration } from "./output/terminal-text.ts";
 
 export interface LockList {
   /** Sorted by name. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { findDatabase } from "@holdfast/sdk/internal";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { resolveDatabase } from "./connect.ts";
-import { loadEnvironment } from "./environment.ts";
+import { loadEnvironment } from "./load-environment.ts";
 
 const [URL, TOKEN] = ["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN"] as const;
 const url = "https://eu1.upstash.io";

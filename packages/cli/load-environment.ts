@@ -4,9 +4,9 @@ import {
   UPSTASH_VARIABLES,
   variableNames,
 } from "@holdfast/sdk/internal";
-import { readConnectionFile } from "./connection-file.ts";
-import { EXIT, Failure } from "./failure.ts";
-import { isDatabaseVariable, isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-names.ts";
+import { readConnectionFile } from "./connection-settings-file.ts";
+import { isDatabaseVariable, isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
+import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,6 +1,6 @@
-import { loadEnvironment } from "./environment.ts";
-import { EXIT, Failure } from "./failure.ts";
-import { proxyHint, useProxy } from "./proxy.ts";
+import { EXIT, Failure } from "./failures-and-exit-codes.ts";
+import { proxyHint, useProxy } from "./http-proxy.ts";
+import { loadEnvironment } from "./load-environment.ts";
 
 export interface ServiceOptions {
   readonly url?: string;

@@ -15,7 +15,7 @@ import {
   randomToken,
 } from "@holdfast/sdk/internal";
 import { type AllowedNames, canAccessName } from "@holdfast/service/internal";
-import { EXIT, Failure } from "./failure.ts";
+import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
 /** `once` keys, stored alongside the locks. */
 export interface OnceKeys {

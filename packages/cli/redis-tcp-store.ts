@@ -1,6 +1,6 @@
 import type { Store } from "@holdfast/sdk";
-import { abortAfter } from "./background.ts";
-import { EXIT, Failure } from "./failure.ts";
+import { abortAfter } from "./background-work.ts";
+import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
 /** Loads ioredis on demand, since most users don't need it. */
 export async function loadIoredis(): Promise<

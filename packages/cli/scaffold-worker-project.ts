@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { usageError } from "./failure.ts";
+import { usageError } from "./failures-and-exit-codes.ts";
 
 type ManifestSection = Record<string, string> | undefined;
 interface Manifest {

@@ -50,7 +50,7 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     const field = fields.get(keyOf(reference));
     if (field && reference.name !== undefined) return field;
     // Fall back to the module's own table. It holds only the fields written in its constructor, such as the numbers in
-    // limits.lua.
+    // script-work-limits.lua.
     const table = fields.get(keyOf({ module: reference.module, name: undefined, isMember: false }));
     if (table && !isEmptyTable(table.definition))
       return reference.name ? { ...table, text: `${table.text}.${reference.name}` } : table;

@@ -5,12 +5,12 @@ import {
   duplicateIsFirstCheck,
   jobDuplicateCheck,
   onceDuplicateCheck,
-} from "../../packages/cli/doctor/checks/duplicates.ts";
+} from "../../packages/cli/doctor/checks/duplicate-suppression.ts";
 import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
 import { scriptErrorsCheck } from "../../packages/cli/doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../../packages/cli/doctor/checks/script-memory.ts";
-import { type DoctorDatabase, restDatabase } from "../../packages/cli/doctor/database.ts";
-import type { Check } from "../../packages/cli/doctor/finding.ts";
+import type { Check } from "../../packages/cli/doctor/checks-and-findings.ts";
+import { type DoctorDatabase, restDatabase } from "../../packages/cli/doctor/database-client.ts";
 import { runChecks } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";

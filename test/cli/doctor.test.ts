@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { withBilledCount } from "../../packages/cli/doctor/checks/handover.ts";
+import { withBilledCount } from "../../packages/cli/doctor/checks/lock-latency-and-cost.ts";
 import type { Report } from "../../packages/cli/doctor/report.ts";
 import { type GatewayOptions, startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { planWorkerProject } from "../../packages/cli/worker-project.ts";
+import { planWorkerProject } from "../../packages/cli/scaffold-worker-project.ts";
 
 // Tests `holdfast init` in nonempty folders. test/package/install/worker.test.ts runs the generated project.
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type ContractClients, createEnqueue } from "../../packages/dev/testing/contract/clients.ts";
+import { type ContractClients, createEnqueue } from "../../packages/dev/testing/contract/client-fixtures.ts";
 import { locksContract } from "../../packages/dev/testing/contract/store-contract.ts";
 import type { LocksOptions, Store } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
-import { Problem } from "../../packages/service/server/problem.ts";
+import { Problem } from "../../packages/service/server/problem-response.ts";
 import {
   ALWAYS,
   captureWarnings,

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { createRandom } from "../../packages/dev/testing/random.ts";
+import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
 import { STALL_MS } from "../support/stall-tolerance.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createClient } from "../../packages/sdk/client/create-client.ts";
-import { extendCalls } from "../../packages/sdk/client/transport/requests.ts";
+import { extendCalls } from "../../packages/sdk/client/transport/build-requests.ts";
 import { LIMITS } from "../../packages/service/protocol/index.ts";
 
 const fine = { url: "https://locks.example/api", token: "key" };

@@ -211,6 +211,6 @@ onEveryEngine("events", (f) => {
   });
 });
 
-it("emitter() returns undefined if there is no listener", () => {
+it("createEmitter() returns undefined if there is no listener", () => {
   expect(createEmitter(undefined)).toBeUndefined();
 });

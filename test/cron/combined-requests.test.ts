@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { type CronRunOptions, createCron } from "../../packages/sdk/cron/index.ts";
-import { versionMismatchError } from "../../packages/sdk/stores/durable-object/protocol.ts";
+import { versionMismatchError } from "../../packages/sdk/stores/durable-object/wire-protocol.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 const CARRIED = ["acquire-and-begin-job", "finish-and-release-job"];

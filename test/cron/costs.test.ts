@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Cron } from "../../packages/sdk/cron/index.ts";
-import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
+import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onRealEngine } from "../support/fixture.ts";
 import { cronClient } from "./client.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
-import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
+import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { avoidHourBoundary, distantHour } from "../support/stall-tolerance.ts";
 import { allJobs, cronClient, startRun, throwing } from "./client.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
+import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 onEveryEngine("the stored index of cron jobs", (fixture) => {

@@ -3,7 +3,7 @@ import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
-import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
+import { onceChannel } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { delayed } from "../once/clients.ts";
 import { gate } from "../support/event-order.ts";

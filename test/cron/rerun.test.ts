@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { finishAndReleaseJobScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
-import { taskKeys } from "../../packages/sdk/runs/commands/keys.ts";
-import { DAY_MS } from "../../packages/sdk/runs/validate.ts";
+import { taskKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
+import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { cronClient, isFinishRequest, startRun, throwing } from "./client.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { vercelCron } from "../../packages/sdk/cron/platforms/index.ts";
-import type { Attempt } from "../../packages/sdk/runs/attempt/plan.ts";
+import type { Attempt } from "../../packages/sdk/runs/attempt/task-plan.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 type Work = (run: Attempt) => void;

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/time.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { writePageModules } from "./page-modules.ts";

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
-import { parseDefaults } from "../../packages/sdk/core/lease/options.ts";
+import { parseDefaults } from "../../packages/sdk/core/lease/acquire-options.ts";
 import { TRIGGER_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease-limits.ts";
-import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery.ts";
-import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route.ts";
-import { checkOptions } from "../../packages/sdk/http/options.ts";
+import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery-handler.ts";
+import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route-handler.ts";
+import { checkOptions } from "../../packages/sdk/http/idempotency-options.ts";
 import { parseOnce } from "../../packages/sdk/once/options.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { paragraphsOf } from "../../tools/reference/comments.ts";

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll } from "vitest";
-import { startLocalServer } from "../../packages/dev/gateway/engine/local-server.ts";
+import { startLocalServer } from "../../packages/dev/gateway/engine/start-local-server.ts";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { userEnvironment } from "../support/install-package.ts";
 import { startWorker } from "../support/worker.ts";

@@ -1,7 +1,7 @@
 import { type Context, Hono } from "hono";
 import { createLocks, lockedResponse, restStore } from "../../packages/sdk/core/index.ts";
-import { waitUntilOf } from "../../packages/sdk/http/hono/connection.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { waitUntilOf } from "../../packages/sdk/http/hono/store-options.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 
 // Returns a fetched response through each wrapper. The request's headers specify the origin and the database.

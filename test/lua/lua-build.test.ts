@@ -1,13 +1,16 @@
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import { bootValkey, type ValkeyConnection } from "../../packages/dev/testing/simulation/valkey.ts";
+import {
+  bootValkey,
+  type ValkeyConnection,
+} from "../../packages/dev/testing/simulation/in-process-valkey.ts";
 import { extendScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
 import { createLinker } from "../../scripts/lua/link.ts";
 import { describeErrorLine } from "../../scripts/lua/locate.ts";
 import { pathOfModule, readFile } from "../../scripts/lua/sources.ts";
 
-const MODULE = "jobs.listing";
+const MODULE = "jobs.job-list";
 
 let server: ValkeyConnection;
 beforeAll(async () => {

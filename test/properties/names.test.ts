@@ -2,7 +2,7 @@ import slotOf from "cluster-key-slot";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
-import { buildLockKeys, parseLockName } from "../../packages/sdk/core/names.ts";
+import { buildLockKeys, parseLockName } from "../../packages/sdk/core/lock-names-and-keys.ts";
 import { anything, names, namespaces, strings } from "./arbitraries.ts";
 import { namedLockCalls } from "./calls.ts";
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
-import { isCi } from "../../packages/dev/testing/node/engines.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { redisServerPath, startRedisServer } from "../../packages/dev/testing/node/index.ts";
+import { isCi } from "../../packages/dev/testing/node/redis-test-engines.ts";
 import { startWorker } from "../support/worker.ts";
 import { buildApp } from "./app.ts";
 import {

@@ -1,6 +1,6 @@
 import { exportJWK, generateKeyPair, type JWK, type JWTPayload, SignJWT } from "jose";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
-import type { JwtIssuer } from "../../packages/service/server/options/jwt.ts";
+import type { JwtIssuer } from "../../packages/service/server/options/jwt-issuers.ts";
 import {
   expectProblem,
   INVALID_TOKEN_CHALLENGE,

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { processHistory } from "../../packages/service/server/history/processing.ts";
+import { processHistory } from "../../packages/service/server/history/process-events.ts";
 import { type LockApp, lockApp, testService } from "../../packages/service/server/test-service.ts";
 
 // In a large installation, dashboard requests must read little data and return small responses.

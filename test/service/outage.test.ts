@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
 import { openDatabase } from "../../packages/cli/serve/index.ts";
-import { type RunningServer, startServer } from "../../packages/cli/serve/server.ts";
+import { type RunningServer, startServer } from "../../packages/cli/serve/lock-service-server.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { type Client, createClient } from "../../packages/sdk/client/index.ts";

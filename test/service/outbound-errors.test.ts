@@ -1,9 +1,9 @@
 import { generateKeyPair, SignJWT } from "jose";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
-import { checkAlerts } from "../../packages/service/server/alerts/check.ts";
+import { checkAlerts } from "../../packages/service/server/alerts/run-checks.ts";
 import { lockService } from "../../packages/service/server/app/lock-service.ts";
-import type { ServiceEvent } from "../../packages/service/server/options/events.ts";
+import type { ServiceEvent } from "../../packages/service/server/options/service-events.ts";
 import { lockApp, recordingClient, testService } from "../../packages/service/server/test-service.ts";
 
 // What the service reports when its own requests fail.

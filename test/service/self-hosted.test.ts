@@ -2,9 +2,9 @@ import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { lockService, type ServiceEvent } from "../../packages/service/server/index.ts";
-import { CommandBatch } from "../../packages/service/server/instance/batch.ts";
-import { RedisClient } from "../../packages/service/server/instance/client.ts";
-import type { Service } from "../../packages/service/server/instance/service.ts";
+import { CommandBatch } from "../../packages/service/server/instance/command-batch.ts";
+import { RedisClient } from "../../packages/service/server/instance/redis-client.ts";
+import type { Service } from "../../packages/service/server/instance/service-state.ts";
 import {
   createReaderHeaders,
   expectProblem,

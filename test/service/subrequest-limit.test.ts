@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { startServer } from "../../packages/cli/serve/server.ts";
+import { startServer } from "../../packages/cli/serve/lock-service-server.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { OPERATOR_KEY, testService } from "../../packages/service/server/test-service.ts";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { createRandom } from "../../packages/dev/testing/random.ts";
+import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { isDataRejection, type Version } from "./mixed-versions.ts";
 

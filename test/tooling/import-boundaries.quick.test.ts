@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { findViolations } from "../../scripts/boundaries/violations.ts";
 
-const ONCE = "sdk/once/call.ts";
+const ONCE = "sdk/once/run-or-replay.ts";
 
 it.each([
   ["its own folder", 'import { peek } from "./records.ts";'],
@@ -22,7 +22,7 @@ it.each([
   'type Cron = import("../cron/cron.ts").Cron;',
 ])("importing a module that is not a declared dependency is a violation: %s", (code) => {
   expect(findViolations(ONCE, code)).toEqual([
-    `sdk/once/call.ts imports "../cron/cron.ts": sdk/once can't use sdk/cron.`,
+    `sdk/once/run-or-replay.ts imports "../cron/cron.ts": sdk/once can't use sdk/cron.`,
   ]);
 });
 
@@ -30,7 +30,7 @@ it.each([
   ["a sibling folder in the same layer", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
   ["a higher-layer file in its own folder", "sdk/core/errors.ts", "./create-locks.ts"],
   ["an undeclared dependency listed earlier in MODULES", ONCE, "../compat/redlock/index.ts"],
-  ["another package by relative path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
+  ["another package by relative path", "sdk/client/client-interface.ts", "../../service/protocol/index.ts"],
   [
     "a module's files other than those it is allowed to use",
     "sdk/cron/job/handle-delivery.ts",

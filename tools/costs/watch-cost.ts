@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
-import { MAX_POLL_INTERVAL_MS } from "../../packages/sdk/client/watch/watcher.ts";
+import { MAX_POLL_INTERVAL_MS } from "../../packages/sdk/client/watch/lock-watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { POLL_INTERVAL_MS, STREAM_LIFETIME_MS } from "../../packages/service/server/locks/watch.ts";

@@ -1,5 +1,5 @@
 import type { Random } from "../../packages/dev/testing/simulation/index.ts";
-import { MAX_LOCKS_PER_WRITE } from "../../packages/sdk/core/commands/slots.ts";
+import { MAX_LOCKS_PER_WRITE } from "../../packages/sdk/core/commands/cluster-slots.ts";
 import type {
   AcquireOptions,
   Lease,

@@ -1,4 +1,4 @@
-import { type DoctorDatabase, readResult } from "../../packages/cli/doctor/database.ts";
+import { type DoctorDatabase, readResult } from "../../packages/cli/doctor/database-client.ts";
 
 /** Maximum concurrent deletions. */
 const CONCURRENCY = 20;

@@ -2,7 +2,7 @@ import { appendFileSync } from "node:fs";
 import { env } from "node:process";
 import { afterAll, afterEach, expect } from "vitest";
 import { openDatabase } from "../../packages/cli/connect.ts";
-import { loadEnvironment } from "../../packages/cli/environment.ts";
+import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { storeContract } from "../../packages/dev/testing/contract/index.ts";
 import { createBudget } from "./budget.ts";
 import { skipIfNoStreams } from "./no-streams.ts";

@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { env } from "node:process";
 import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
-import { loadEnvironment } from "../../packages/cli/environment.ts";
+import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
 import { cleanUp } from "./cleanup.ts";
 

@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
-import { EXIT, Failure } from "../failure.ts";
-import { inheritedFileLimit } from "./file-limit.ts";
+import { EXIT, Failure } from "../failures-and-exit-codes.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
+import { inheritedFileLimit } from "./open-file-limit.ts";
 
 export interface ChildCommand {
   readonly argv: readonly string[];

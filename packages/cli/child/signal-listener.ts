@@ -1,4 +1,4 @@
-import { exitCodeOfSignal } from "../failure.ts";
+import { exitCodeOfSignal } from "../failures-and-exit-codes.ts";
 import { ignoredSignals } from "./ignored-signals.ts";
 
 /** Signals forwarded to the command. */

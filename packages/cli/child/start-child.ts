@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { isatty } from "node:tty";
-import { EXIT, exitCodeOfSignal } from "../failure.ts";
-import { type ChildCommand, spawnFailure, withInheritedSettings } from "./command.ts";
-import { inheritedDescriptors } from "./descriptors.ts";
+import { EXIT, exitCodeOfSignal } from "../failures-and-exit-codes.ts";
+import { type ChildCommand, spawnFailure, withInheritedSettings } from "./build-command-line.ts";
+import { inheritedDescriptors } from "./inherited-file-descriptors.ts";
 import { type ProcessScope, type TreeProcess, trackProcessTree } from "./process-tree.ts";
 
 interface ChildExit {

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Lease } from "@holdfast/sdk";
-import { EXIT, Failure } from "../failure.ts";
-import { printMessage } from "../output/text.ts";
-import type { ChildCommand } from "./command.ts";
+import { EXIT, Failure } from "../failures-and-exit-codes.ts";
+import { printMessage } from "../output/terminal-text.ts";
+import type { ChildCommand } from "./build-command-line.ts";
+import { startWatchdog } from "./orphan-watchdog.ts";
 import type { ProcessScope } from "./process-tree.ts";
-import { type SignalListener, Signalled } from "./signals.ts";
+import { type SignalListener, Signalled } from "./signal-listener.ts";
 import { isAttachedToTerminal, type RunningChild, sendSignal, startChild } from "./start-child.ts";
-import { startWatchdog } from "./watchdog.ts";
 
 export interface HeldLease {
   readonly lease: Lease;

@@ -1,12 +1,12 @@
 import type { Command } from "commander";
 import { withConnection } from "../connect.ts";
-import { usageError } from "../failure.ts";
+import { usageError } from "../failures-and-exit-codes.ts";
 import { formatLock } from "../output/locks.ts";
-import { escapeUnprintable, print, printMessage } from "../output/text.ts";
+import { escapeUnprintable, print, printMessage } from "../output/terminal-text.ts";
 import { addConnectionOptions, integerParser } from "./common-options.ts";
 import { type BreakOptions, forgetOnceKey, forgetRequest } from "./forget.ts";
 import { findOnceKeys } from "./inspect.ts";
-import { confirm } from "./prompt.ts";
+import { confirm } from "./terminal-prompts.ts";
 
 interface ForgetTargets {
   readonly forget?: string;

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import parseDuration from "parse-duration";
-import { usageError } from "../failure.ts";
+import { usageError } from "../failures-and-exit-codes.ts";
 
 export interface CliContext {
   /** The arguments after `--`. */

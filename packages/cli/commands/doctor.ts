@@ -1,29 +1,37 @@
 import type { Command } from "commander";
-import { listenToSignals } from "../child/signals.ts";
+import { listenToSignals } from "../child/signal-listener.ts";
 import { type ConnectOptions, openDatabase } from "../connect.ts";
+import {
+  clockCheck,
+  connectionCheck,
+  evictionCheck,
+} from "../doctor/checks/connection-clock-and-eviction.ts";
+import {
+  duplicateIsFirstCheck,
+  jobDuplicateCheck,
+  onceDuplicateCheck,
+} from "../doctor/checks/duplicate-suppression.ts";
+import { keyTtlsCheck } from "../doctor/checks/key-ttls.ts";
+import { costCheck, handoverCheck } from "../doctor/checks/lock-latency-and-cost.ts";
+import { hashSlotsCheck, replicasCheck } from "../doctor/checks/replicas-and-hash-slots.ts";
 import {
   commandsCheck,
   keyLockingCheck,
   listCheck,
   scriptsCheck,
   sha1Check,
-} from "../doctor/checks/commands.ts";
-import { duplicateIsFirstCheck, jobDuplicateCheck, onceDuplicateCheck } from "../doctor/checks/duplicates.ts";
-import { costCheck, handoverCheck } from "../doctor/checks/handover.ts";
-import { keyTtlsCheck } from "../doctor/checks/key-ttls.ts";
-import { requestSizeCheck, scriptLimitCheck } from "../doctor/checks/limits.ts";
-import { hashSlotsCheck, replicasCheck } from "../doctor/checks/nodes.ts";
-import { readRegionsCheck } from "../doctor/checks/read-regions.ts";
+} from "../doctor/checks/required-commands.ts";
 import { scriptErrorsCheck } from "../doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../doctor/checks/script-memory.ts";
-import { clockCheck, connectionCheck, evictionCheck } from "../doctor/checks/server.ts";
-import { channelsCheck, wakeUpsCheck } from "../doctor/checks/wake-ups.ts";
-import type { Check } from "../doctor/finding.ts";
+import { requestSizeCheck, scriptLimitCheck } from "../doctor/checks/size-and-time-limits.ts";
+import { readRegionsCheck } from "../doctor/checks/stale-replica-reads.ts";
+import { channelsCheck, wakeUpsCheck } from "../doctor/checks/waiter-notifications.ts";
+import type { Check } from "../doctor/checks-and-findings.ts";
 import { createReport, formatReport } from "../doctor/report.ts";
 import { runChecks } from "../doctor/run-checks.ts";
-import { loadEnvironment } from "../environment.ts";
-import { EXIT } from "../failure.ts";
-import { print } from "../output/text.ts";
+import { EXIT } from "../failures-and-exit-codes.ts";
+import { loadEnvironment } from "../load-environment.ts";
+import { print } from "../output/terminal-text.ts";
 import { addConnectionOptions, type CliContext } from "./common-options.ts";
 
 /** In report order. The first check opens the connection. */

@@ -7,11 +7,11 @@ import {
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
 import { type ConnectOptions, withConnection } from "../connect.ts";
-import { EXIT, Failure, usageError } from "../failure.ts";
-import type { OnceKeys } from "../once-keys.ts";
+import { EXIT, Failure, usageError } from "../failures-and-exit-codes.ts";
+import type { OnceKeys } from "../manage-once-keys.ts";
 import { formatOnceKey } from "../output/once-keys.ts";
-import { escapeUnprintable, print, printMessage } from "../output/text.ts";
-import { confirm, readCallerIdentity } from "./prompt.ts";
+import { escapeUnprintable, print, printMessage } from "../output/terminal-text.ts";
+import { confirm, readCallerIdentity } from "./terminal-prompts.ts";
 
 // Implements `holdfast break --forget` and `--forget-request`. Without these flags, `break` never clears a key.
 

@@ -2,9 +2,9 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
-import { EXIT, Failure } from "../failure.ts";
-import { print } from "../output/text.ts";
-import { planWorkerProject } from "../worker-project.ts";
+import { EXIT, Failure } from "../failures-and-exit-codes.ts";
+import { print } from "../output/terminal-text.ts";
+import { planWorkerProject } from "../scaffold-worker-project.ts";
 
 const HELP_TEXT = `
 Run this command in a directory where the holdfast package is installed. It adds entries to package.json and

@@ -9,13 +9,13 @@ import {
 } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { type Connection, withConnection } from "../connect.ts";
-import { usageError } from "../failure.ts";
-import type { OnceKeys } from "../once-keys.ts";
+import { usageError } from "../failures-and-exit-codes.ts";
+import type { OnceKeys } from "../manage-once-keys.ts";
 import { formatLock, lockToJson } from "../output/locks.ts";
 import { formatOnceKey, onceKeyToJson } from "../output/once-keys.ts";
-import { printMessage } from "../output/text.ts";
+import { printMessage } from "../output/terminal-text.ts";
 import { addOutputOptions, type OutputOptions, printOrWatch } from "./ls-and-history.ts";
-import { readCallerIdentity } from "./prompt.ts";
+import { readCallerIdentity } from "./terminal-prompts.ts";
 
 interface InspectOptions extends OutputOptions {
   readonly request?: string;

@@ -1,9 +1,9 @@
 import { SCOPES } from "@holdfast/service/internal";
 import type { KeyInfo } from "@holdfast/service/protocol";
 import { type Command, InvalidArgumentError } from "commander";
-import { usageError } from "../failure.ts";
-import { escapeUnprintable, formatTimestamp, print, printMessage } from "../output/text.ts";
-import { type ServiceOptions, serviceApi } from "../service-api.ts";
+import { usageError } from "../failures-and-exit-codes.ts";
+import { type ServiceOptions, serviceApi } from "../lock-service-api.ts";
+import { escapeUnprintable, formatTimestamp, print, printMessage } from "../output/terminal-text.ts";
 import { durationOption, parseDurationArg } from "./common-options.ts";
 
 interface KeysOptions extends ServiceOptions {

@@ -3,11 +3,11 @@ import { basename } from "node:path";
 import { type Json, type Lease, type Locks, LockTimeoutError, type Semaphore } from "@holdfast/sdk";
 import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
-import { listenToSignals } from "../child/signals.ts";
-import { supervise } from "../child/supervise.ts";
+import { listenToSignals } from "../child/signal-listener.ts";
+import { supervise } from "../child/supervise-under-lease.ts";
 import { type ConnectOptions, withConnection } from "../connect.ts";
-import { EXIT, Failure, usageError } from "../failure.ts";
-import { formatDuration, printMessage } from "../output/text.ts";
+import { EXIT, Failure, usageError } from "../failures-and-exit-codes.ts";
+import { formatDuration, printMessage } from "../output/terminal-text.ts";
 import {
   addConnectionOptions,
   type CliContext,

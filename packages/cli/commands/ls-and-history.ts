@@ -6,7 +6,7 @@ import { type ConnectOptions, withConnection } from "../connect.ts";
 import { type LockList, scanLocks, watchLocks } from "../list-locks.ts";
 import { formatJobs, formatRuns, jobToJson, runToJson } from "../output/jobs.ts";
 import { formatLocks, lockToJson } from "../output/locks.ts";
-import { print } from "../output/text.ts";
+import { print } from "../output/terminal-text.ts";
 import { addConnectionOptions, integerParser, parseDurationArg } from "./common-options.ts";
 
 export interface OutputOptions extends ConnectOptions {

@@ -1,7 +1,7 @@
 import { createCronOver } from "@holdfast/sdk/cron";
 import type { Command } from "commander";
 import { type ConnectOptions, withConnection } from "../connect.ts";
-import { escapeUnprintable, print } from "../output/text.ts";
+import { escapeUnprintable, print } from "../output/terminal-text.ts";
 import { addConnectionOptions } from "./common-options.ts";
 
 const EXAMPLES = `

@@ -1,7 +1,7 @@
 import type { CronRunOptions, Missed } from "@holdfast/sdk/cron";
 import { type DeliveryOrigin, manualOccurrence } from "@holdfast/sdk/internal";
-import { printMessage } from "../output/text.ts";
-import { systemTimeZone } from "../time-zone.ts";
+import { printMessage } from "../output/terminal-text.ts";
+import { systemTimeZone } from "../system-time-zone.ts";
 
 // Maps a `holdfast run` invocation to an occurrence.
 

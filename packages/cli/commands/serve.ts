@@ -2,13 +2,13 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
 import { type Command, InvalidArgumentError } from "commander";
-import { listenToSignals } from "../child/signals.ts";
+import { listenToSignals } from "../child/signal-listener.ts";
 import { type ConnectOptions, resolveDatabase } from "../connect.ts";
-import { type Environment, loadEnvironment } from "../environment.ts";
-import { EXIT, Failure } from "../failure.ts";
-import { printMessage } from "../output/text.ts";
-import { useProxy } from "../proxy.ts";
-import { checkRedisUrl } from "../tcp-store.ts";
+import { EXIT, Failure } from "../failures-and-exit-codes.ts";
+import { useProxy } from "../http-proxy.ts";
+import { type Environment, loadEnvironment } from "../load-environment.ts";
+import { printMessage } from "../output/terminal-text.ts";
+import { checkRedisUrl } from "../redis-tcp-store.ts";
 import { addConnectionOptions, integerParser } from "./common-options.ts";
 
 interface ServeOptions extends ConnectOptions {

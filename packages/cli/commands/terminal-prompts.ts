@@ -1,7 +1,7 @@
 import { createInterface, type ReadLineOptions } from "node:readline";
 import { text } from "node:stream/consumers";
-import { Signalled } from "../child/signals.ts";
-import { EXIT, Failure, usageError } from "../failure.ts";
+import { Signalled } from "../child/signal-listener.ts";
+import { EXIT, Failure, usageError } from "../failures-and-exit-codes.ts";
 
 /** @throws Failure unless the user confirms. */
 export async function confirm(question: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Store } from "@holdfast/sdk";
 import { findRefusalReason, isDatabaseStoppedError } from "@holdfast/sdk/internal";
-import type { DoctorDatabase } from "./database.ts";
+import type { DoctorDatabase } from "./database-client.ts";
 
 /**
  * The result of a check.

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
-import { keyLockingCheck, REQUIRED_COMMANDS, sha1Check } from "./checks/commands.ts";
-import { scriptLimitCheck } from "./checks/limits.ts";
-import { replicasCheck } from "./checks/nodes.ts";
-import { connectionCheck, evictionCheck } from "./checks/server.ts";
-import { type CommandReply, type DoctorDatabase, NoResponseError } from "./database.ts";
-import { type Check, type CheckContext, classifyRejection } from "./finding.ts";
+import { connectionCheck, evictionCheck } from "./checks/connection-clock-and-eviction.ts";
+import { replicasCheck } from "./checks/replicas-and-hash-slots.ts";
+import { keyLockingCheck, REQUIRED_COMMANDS, sha1Check } from "./checks/required-commands.ts";
+import { scriptLimitCheck } from "./checks/size-and-time-limits.ts";
+import { type Check, type CheckContext, classifyRejection } from "./checks-and-findings.ts";
+import { type CommandReply, type DoctorDatabase, NoResponseError } from "./database-client.ts";
 import { runChecks } from "./run-checks.ts";
 
 /** A mock database for servers that the tests can't start. */

@@ -1,8 +1,8 @@
 import { restStore, type Store, systemClock } from "@holdfast/sdk";
 import { withTimeLimit } from "@holdfast/sdk/internal";
 import { exchange, type Answer as HttpAnswer } from "@holdfast/sdk/store";
-import { checkRedisUrl, loadIoredis } from "../tcp-store.ts";
-import { classifyHost, createRedactor } from "./redact.ts";
+import { checkRedisUrl, loadIoredis } from "../redis-tcp-store.ts";
+import { classifyHost, createRedactor } from "./redact-secrets.ts";
 
 /** The server's reply. Secrets and addresses are redacted from errors. */
 export type CommandReply = { readonly result: unknown } | { readonly error: string };

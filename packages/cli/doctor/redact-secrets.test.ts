@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { classifyHost, createRedactor } from "./redact.ts";
+import { classifyHost, createRedactor } from "./redact-secrets.ts";
 
 describe("redaction of server messages in the doctor report", () => {
   const clean = createRedactor(

@@ -1,5 +1,5 @@
-import { formatTable } from "../output/text.ts";
-import type { DoctorDatabase } from "./database.ts";
+import { formatTable } from "../output/terminal-text.ts";
+import type { DoctorDatabase } from "./database-client.ts";
 import type { CheckResults } from "./run-checks.ts";
 
 /** The `--json` output. Like the text report, it's safe to post in an issue. */

@@ -1,7 +1,7 @@
 import { HoldfastError } from "@holdfast/sdk";
-import { abortAfter } from "../background.ts";
-import { type DoctorDatabase, NoResponseError, ServerRefused } from "./database.ts";
-import { type Check, type CheckContext, classifyRejection, type Finding } from "./finding.ts";
+import { abortAfter } from "../background-work.ts";
+import { type Check, type CheckContext, classifyRejection, type Finding } from "./checks-and-findings.ts";
+import { type DoctorDatabase, NoResponseError, ServerRefused } from "./database-client.ts";
 import { createTemporaryKeys } from "./temporary-keys.ts";
 
 export interface CheckFinding extends Finding {

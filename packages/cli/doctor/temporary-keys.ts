@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import type { Store } from "@holdfast/sdk";
-import { trackBackgroundWork, waitAtMost } from "../background.ts";
-import type { DoctorDatabase } from "./database.ts";
-import { isKeyAccessDenied } from "./finding.ts";
+import { trackBackgroundWork, waitAtMost } from "../background-work.ts";
+import { isKeyAccessDenied } from "./checks-and-findings.ts";
+import type { DoctorDatabase } from "./database-client.ts";
 
 /** Maximum time that background work can delay cleanup. */
 const BACKGROUND_TIMEOUT_MS = 1500;

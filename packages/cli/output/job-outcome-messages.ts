@@ -1,5 +1,5 @@
 import type { Outcome } from "@holdfast/sdk/cron";
-import { formatDuration, formatTimestamp } from "./text.ts";
+import { formatDuration, formatTimestamp } from "./terminal-text.ts";
 
 const MINUTE_MS = 60_000;
 

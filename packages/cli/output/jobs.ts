@@ -1,5 +1,5 @@
 import type { JobStatus, RunRecord } from "@holdfast/sdk/cron";
-import { formatDuration, formatTable, formatTimestamp } from "./text.ts";
+import { formatDuration, formatTable, formatTimestamp } from "./terminal-text.ts";
 
 /** Formats a run for the stable `--json` output. Times are ISO 8601, from the server's clock. */
 export function runToJson(run: RunRecord): object {

@@ -1,5 +1,5 @@
 import type { Holder, Inspection, Waiter } from "@holdfast/sdk";
-import { formatDuration, formatTable, formatTimestamp } from "./text.ts";
+import { formatDuration, formatTable, formatTimestamp } from "./terminal-text.ts";
 
 /** Formats a lock for the stable `--json` output. Times are ISO 8601, from the local clock. */
 export function lockToJson(lock: Inspection): object {

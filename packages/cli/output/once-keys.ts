@@ -1,5 +1,5 @@
 import type { ExplainedKey } from "@holdfast/sdk/internal";
-import { escapeUnprintable, formatDuration, formatTimestamp } from "./text.ts";
+import { escapeUnprintable, formatDuration, formatTimestamp } from "./terminal-text.ts";
 
 /** Formats a `once` key for the stable `--json` output. */
 export function onceKeyToJson({

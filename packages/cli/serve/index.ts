@@ -4,7 +4,7 @@ import { startGateway } from "@holdfast/dev/gateway";
 import type { ServiceVariables } from "@holdfast/service/hono";
 
 /** Implements `holdfast serve`. Loaded on demand, and bundled with its dependencies in the `holdfast` package. */
-export { type RunningServer, type ServerOptions, startServer } from "./server.ts";
+export { type RunningServer, type ServerOptions, startServer } from "./lock-service-server.ts";
 
 /** Origins of local development servers, for when the service also runs locally. */
 export const LOOPBACK_ORIGINS = "http://localhost:* http://127.0.0.1:* http://[::1]:*";

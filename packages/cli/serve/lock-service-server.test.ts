@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { createLocks, restStore } from "@holdfast/sdk";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type GatewayDatabase, openDatabase } from "./index.ts";
-import { type RunningServer, type ServerOptions, startServer } from "./server.ts";
+import { type RunningServer, type ServerOptions, startServer } from "./lock-service-server.ts";
 
 // Graceful shutdown: in-flight requests and their database state.
 

@@ -7,7 +7,7 @@ import { pages } from "@holdfast/service/dashboard";
 import { lockService, optionsFromVariables, Problem, type ServiceVariables } from "@holdfast/service/hono";
 import { createAdaptorServer, type HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
-import { trackBackgroundWork, waitAtMost } from "../background.ts";
+import { trackBackgroundWork, waitAtMost } from "../background-work.ts";
 
 /**
  * Load balancers keep idle connections open for 60 s. If this server closed one sooner, a request sent on it could be

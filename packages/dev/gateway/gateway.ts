@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { Engine } from "./engine/engine.ts";
-import { Executor, readServerInfo } from "./execution/executor.ts";
-import { type FaultControl, FaultRegistry } from "./execution/faults.ts";
-import { Meter, type MeterReading } from "./execution/meter.ts";
-import { createApp } from "./http/app.ts";
-import { createTokenChecker } from "./http/context.ts";
+import { toPlainValue } from "./encode-reply.ts";
+import { Engine } from "./engine/redis-backend.ts";
+import { Executor, readServerInfo } from "./execution/command-executor.ts";
+import { type FaultControl, FaultRegistry } from "./execution/fault-registry.ts";
+import { Meter, type MeterReading } from "./execution/usage-meter.ts";
+import { createTokenChecker } from "./http/request-context-and-auth.ts";
+import { createApp } from "./http/request-handler.ts";
 import { type GatewayOptions, parseOptions } from "./options.ts";
-import { toPlainValue } from "./reply.ts";
 
 /** A running gateway. */
 export interface Gateway {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { parseCommands } from "./buffer-fetch-request.ts";
 import { faultyFetch } from "./faulty-fetch.ts";
 import type { FetchFault, Garbage } from "./fetch-faults.ts";
-import { parseCommands } from "./fetch-request.ts";
 import { manualClock } from "./manual-clock.ts";
 
 const DATABASE = "http://db.test/";

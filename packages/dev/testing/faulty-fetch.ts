@@ -1,6 +1,6 @@
 import type { Clock } from "@holdfast/sdk";
+import { readRequest } from "./buffer-fetch-request.ts";
 import { applyFault, type FaultAction, type FetchFault, type SendRequest } from "./fetch-faults.ts";
-import { readRequest } from "./fetch-request.ts";
 
 /** A request that was passed to {@link FaultyFetch.fetch}. */
 export interface RecordedRequest {

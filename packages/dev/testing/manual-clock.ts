@@ -1,6 +1,6 @@
 import type { Clock } from "@holdfast/sdk";
-import { createRandom } from "./random.ts";
-import { createTimeline, type Planned } from "./timeline.ts";
+import { createRandom } from "./seeded-random.ts";
+import { createTimeline, type Planned } from "./timed-event-queue.ts";
 
 /** A clock that moves only when a test advances it. */
 export interface ManualClock extends Clock {

@@ -1,7 +1,7 @@
 import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
-import type { AttemptListener, OpenAttempt } from "./attempts.ts";
-import type { SharedStream } from "./shared-stream.ts";
+import type { AttemptListener, OpenAttempt } from "./open-attempt-tracker.ts";
+import type { SharedStream } from "./shared-event-stream.ts";
 import type { Transport } from "./transport/transport.ts";
 
 /**

@@ -1,9 +1,9 @@
-import { combineSignals } from "../core/abort.ts";
+import { combineSignals } from "../core/abort-signals.ts";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
-import type { ClientSession } from "./commands.ts";
-import { withStreamSlot } from "./page/stream-slots.ts";
+import type { ClientSession } from "./http-lock-commands.ts";
+import { withStreamSlot } from "./page/cross-tab-stream-limit.ts";
 import type { ServiceCall, Transport } from "./transport/transport.ts";
 
 /** The service sends keep-alive comments more often than this, so longer silence means the stream is dead. */

@@ -1,16 +1,16 @@
-import { combineSignals } from "../core/abort.ts";
+import { combineSignals } from "../core/abort-signals.ts";
+import { MODE_CHECK_FENCE } from "../core/argument-limits.ts";
+import type { Claim } from "../core/commands/attempt-types.ts";
+import { withFirstOnSend } from "../core/commands/cluster-slots.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
-import { withFirstOnSend } from "../core/commands/slots.ts";
-import type { Claim } from "../core/commands/target.ts";
 import { withLockNames } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
 import type { ManagerCommands } from "../core/lease/extend.ts";
-import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
-import type { AttemptTracker } from "./attempts.ts";
 import { extendWithFallback, listWithFallback } from "./legacy.ts";
-import type { PagehidePause } from "./page/pagehide-pause.ts";
-import type { WorkerRenewal } from "./page/worker-renewal.ts";
+import type { AttemptTracker } from "./open-attempt-tracker.ts";
+import type { PagehidePause } from "./page/pause-after-pagehide.ts";
+import type { WorkerRenewal } from "./page/worker-lease-renewal.ts";
 import {
   acquireAllBody,
   acquireBody,
@@ -20,7 +20,7 @@ import {
   pagePath,
   releaseCalls,
   withdrawCalls,
-} from "./transport/requests.ts";
+} from "./transport/build-requests.ts";
 import {
   readAcquire,
   readAcquireAll,
@@ -33,7 +33,7 @@ import {
   readReleaseOutcome,
   readRemainingMs,
   readWaiterHash,
-} from "./transport/responses.ts";
+} from "./transport/parse-responses.ts";
 import type { ServiceCall, ServiceResponse, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];

@@ -1,10 +1,10 @@
-export type { Client } from "./client.ts";
+export type { Client } from "./client-interface.ts";
 export { createClient } from "./create-client.ts";
 export { type ExpectedHolder, isHeldBy } from "./is-held-by.ts";
-export { keepInPage } from "./keep-in-page.ts";
 export type { ClientOptions } from "./options.ts";
-export type { IdleOptions } from "./page/idle.ts";
-export type { GetToken } from "./transport/tokens.ts";
+export type { IdleOptions } from "./page/user-idle-timer.ts";
+export { keepInPage } from "./renew-lease-in-page.ts";
+export type { GetToken } from "./transport/auth-tokens.ts";
 export { watchLocks } from "./watch/watch-locks.ts";
 export type { WatchedHolder, WatchedLock, WatchedWaiter } from "./watch/watched-lock.ts";
-export { watchWorker } from "./worker.ts";
+export { watchWorker } from "./watch-worker.ts";

@@ -1,10 +1,10 @@
 import { invalid } from "../core/errors.ts";
-import { checkName } from "../core/names.ts";
-import { checkKnown } from "../core/validate.ts";
-import type { Client } from "./client.ts";
-import { clientInternals } from "./internals.ts";
+import { checkName } from "../core/lock-names-and-keys.ts";
+import { checkKnown } from "../core/validate-arguments.ts";
+import type { Client } from "./client-interface.ts";
+import { clientInternals } from "./client-internals.ts";
+import { lockPath } from "./transport/build-requests.ts";
 import type { InspectionBody } from "./transport/protocol-types.ts";
-import { lockPath } from "./transport/requests.ts";
 
 /** The holder that `isHeldBy` checks for. */
 export interface ExpectedHolder {

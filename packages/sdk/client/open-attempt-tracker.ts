@@ -1,7 +1,7 @@
-import { groupBy } from "../core/commands/slots.ts";
-import type { AttemptTerms, Claim, Target } from "../core/commands/target.ts";
+import type { AttemptTerms, Claim, Target } from "../core/commands/attempt-types.ts";
+import { groupBy } from "../core/commands/cluster-slots.ts";
 import type { Clock } from "../core/index.ts";
-import { countBytes, releaseCalls, withdrawCalls } from "./transport/requests.ts";
+import { countBytes, releaseCalls, withdrawCalls } from "./transport/build-requests.ts";
 import type { ServiceCall } from "./transport/transport.ts";
 
 /** An attempt that may have a lease, a queue entry, or an in-flight request at the service. */

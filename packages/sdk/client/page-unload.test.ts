@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../core/index.ts";
-import { createAttemptTracker } from "./attempts.ts";
 import { createClient } from "./create-client.ts";
-import { watchWorker } from "./worker.ts";
+import { createAttemptTracker } from "./open-attempt-tracker.ts";
+import { watchWorker } from "./watch-worker.ts";
 
 // Simulates page unload to check the order of requests and which late responses are ignored.
 

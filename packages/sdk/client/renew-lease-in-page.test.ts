@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createLocks } from "../core/index.ts";
 import { memoryStore } from "../stores/memory/index.ts";
-import { keepInPage } from "./keep-in-page.ts";
+import { keepInPage } from "./renew-lease-in-page.ts";
 
 // test/client/browser covers hidden, frozen, and blocked pages.
 

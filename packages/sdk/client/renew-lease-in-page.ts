@@ -1,10 +1,10 @@
+import { MAX_WAIT_MS } from "../core/argument-limits.ts";
 import { invalid } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
 import { getOutermostLease } from "../core/lease/nested.ts";
 import { releaseInBackground } from "../core/lease/release.ts";
-import { MAX_WAIT_MS } from "../core/limits.ts";
-import { checkKnown } from "../core/validate.ts";
-import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/idle.ts";
+import { checkKnown } from "../core/validate-arguments.ts";
+import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/user-idle-timer.ts";
 
 /**
  * Renews a lease until it's released or lost, like the `renew` option, and optionally releases it when the user is

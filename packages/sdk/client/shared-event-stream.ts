@@ -1,4 +1,4 @@
-import { onAbort } from "../core/abort.ts";
+import { onAbort } from "../core/abort-signals.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
 import type { OnEvent, ReadStream } from "./event-stream.ts";
 

@@ -1,8 +1,8 @@
 import type { Clock } from "../core/index.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import { createSubscribe } from "../core/store/subscribe.ts";
-import type { AttemptTracker } from "./attempts.ts";
-import type { SharedStream } from "./shared-stream.ts";
+import type { AttemptTracker } from "./open-attempt-tracker.ts";
+import type { SharedStream } from "./shared-event-stream.ts";
 
 export function createWakeUpSubscriber(
   stream: SharedStream,

@@ -1,9 +1,9 @@
 import { invalid } from "../core/errors.ts";
 import type { Clock } from "../core/index.ts";
-import type { OpenAttempt, OpenAttemptListener } from "./attempts.ts";
-import type { Client } from "./client.ts";
-import { clientInternals, type WatchedWorker } from "./internals.ts";
-import type { PagehidePause } from "./page/pagehide-pause.ts";
+import type { Client } from "./client-interface.ts";
+import { clientInternals, type WatchedWorker } from "./client-internals.ts";
+import type { OpenAttempt, OpenAttemptListener } from "./open-attempt-tracker.ts";
+import type { PagehidePause } from "./page/pause-after-pagehide.ts";
 
 type MessageFromWorker =
   /** The worker holds this Web Lock for as long as it runs. */

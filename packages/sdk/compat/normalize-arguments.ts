@@ -1,6 +1,6 @@
 import { MAX_TIMER_MS } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
-import { checkMs } from "../core/validate.ts";
+import { checkMs } from "../core/validate-arguments.ts";
 
 // The original libraries accept more inputs than Holdfast does, and existing code relies on that.
 

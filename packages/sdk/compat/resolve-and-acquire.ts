@@ -1,4 +1,4 @@
-import type { LocksOptions } from "../core/calls/context.ts";
+import type { LocksOptions } from "../core/calls/client-context.ts";
 import { systemClock } from "../core/clock.ts";
 import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
@@ -6,7 +6,7 @@ import type { Lease } from "../core/lease/lease.ts";
 import { WaitOutageError } from "../core/queue/outage-detector.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
-import { wrongClient } from "../core/store/wrong-client.ts";
+import { wrongClient } from "../core/store/wrong-client-error.ts";
 
 /** A database's REST endpoint, as shown by Upstash. */
 export interface RestEndpoint {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, type MockInstance, vi } from "vitest";
-import { createBackgroundRunner } from "./background.ts";
+import { createBackgroundRunner } from "./background-work.ts";
 
 // Each warning is logged once per process, so each test uses a different public function name.
 

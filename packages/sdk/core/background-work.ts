@@ -1,6 +1,6 @@
-import { detectPlatform } from "./platform.ts";
+import { detectPlatform } from "./platform-and-env.ts";
 import { isWorkerd } from "./request-scope.ts";
-import { warnOnce } from "./warn.ts";
+import { warnOnce } from "./warn-once.ts";
 
 type WaitUntil = (work: Promise<unknown>) => void;
 

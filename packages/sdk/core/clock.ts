@@ -1,6 +1,6 @@
-import { onAbort } from "./abort.ts";
+import { onAbort } from "./abort-signals.ts";
 import { invalid } from "./errors.ts";
-import { isPage, PageTimer } from "./page-timer.ts";
+import { isPage, PageTimer } from "./hidden-tab-timer.ts";
 
 /**
  * A source of time and randomness that tests and simulations can replace. The built-in clock uses `performance`,

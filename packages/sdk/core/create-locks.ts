@@ -4,15 +4,16 @@ import {
   connectToStore,
   createClientContext,
   type LocksOptions,
-} from "./calls/context.ts";
-import { latchChannel } from "./commands/channels.ts";
-import type { Connection } from "./commands/connection.ts";
+} from "./calls/client-context.ts";
+import { randomToken } from "./commands/attempt-types.ts";
+import type { Connection } from "./commands/lock-client-connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
-import type { ReadCommand, RepliesTo } from "./commands/reply-types.ts";
-import { randomToken } from "./commands/target.ts";
+import { latchChannel } from "./commands/notification-channels.ts";
+import type { ReadCommand, RepliesTo } from "./commands/transaction-reply-types.ts";
 import { invalid } from "./errors.ts";
 import { acquireAll, checkNames } from "./kinds/acquire-all.ts";
-import { createElection, type Election } from "./kinds/election.ts";
+import { createLatch, type Latch, type LatchOptions } from "./kinds/countdown-latch.ts";
+import { createElection, type Election } from "./kinds/leader-election.ts";
 import {
   INSPECT_LIMIT,
   type Inspection,
@@ -20,10 +21,9 @@ import {
   type LockPage,
   listLockPage,
   toInspection,
-} from "./kinds/inspection.ts";
-import { createLatch, type Latch, type LatchOptions } from "./kinds/latch.ts";
+} from "./kinds/lock-inspection.ts";
 import { buildMutexes, type Mutexes } from "./kinds/mutexes.ts";
-import { createReadWriteLock, type ReadWriteLock } from "./kinds/read-write.ts";
+import { createReadWriteLock, type ReadWriteLock } from "./kinds/read-write-lock.ts";
 import { createSemaphore, type Semaphore } from "./kinds/semaphore.ts";
 import {
   type TransactionFunction,
@@ -31,13 +31,13 @@ import {
   type TransactionResult,
   transaction,
 } from "./kinds/transaction.ts";
+import { type AcquireOptions, parseOptions } from "./lease/acquire-options.ts";
 import { type AdoptOptions, adopt } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
-import { type AcquireOptions, parseOptions } from "./lease/options.ts";
-import { checkName } from "./names.ts";
+import { checkName } from "./lock-names-and-keys.ts";
 import { WakeUpStream } from "./queue/wake-up-stream.ts";
 import { perRequest } from "./request-scope.ts";
-import { checkKnown, checkWhole } from "./validate.ts";
+import { checkKnown, checkWhole } from "./validate-arguments.ts";
 
 /** A client for all kinds of named locks. Arguments are validated before any request is sent. */
 export interface Locks extends Mutexes {

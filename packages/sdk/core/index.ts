@@ -1,8 +1,8 @@
-export type { LocksOptions } from "./calls/context.ts";
+export type { LocksOptions } from "./calls/client-context.ts";
 export type { LockVerbs } from "./calls/lock-methods.ts";
 export { type Clock, systemClock } from "./clock.ts";
-export type { RedisCommand } from "./commands/reply-types.ts";
-export type { LockKind } from "./commands/target.ts";
+export type { LockKind } from "./commands/attempt-types.ts";
+export type { RedisCommand } from "./commands/transaction-reply-types.ts";
 export { createLocks, type Locks } from "./create-locks.ts";
 export {
   CommandFailedError,
@@ -15,7 +15,7 @@ export {
   type WaitState,
 } from "./errors.ts";
 export type { EventListener, LockEvent, NodeVote, RetryReason, StoreNotice } from "./events.ts";
-export type { CampaignOptions, Election, Leader, Leadership, ObserveOptions } from "./kinds/election.ts";
+export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./kinds/countdown-latch.ts";
 export {
   createGuard,
   type Guard,
@@ -24,34 +24,46 @@ export {
   type GuardedSetOptions,
   type GuardedWrite,
   type GuardOptions,
-} from "./kinds/guard.ts";
-export type { Holder, InspectedNode, Inspection, ListOptions, LockPage, Waiter } from "./kinds/inspection.ts";
-export type { CountDownOptions, Latch, LatchOptions, LatchWaitOptions } from "./kinds/latch.ts";
+} from "./kinds/fenced-write-guard.ts";
+export type {
+  CampaignOptions,
+  Election,
+  Leader,
+  Leadership,
+  ObserveOptions,
+} from "./kinds/leader-election.ts";
+export type {
+  Holder,
+  InspectedNode,
+  Inspection,
+  ListOptions,
+  LockPage,
+  Waiter,
+} from "./kinds/lock-inspection.ts";
 export { type LockedIfPossibleOptions, lockedIfPossible } from "./kinds/locked-if-possible.ts";
 export { lockedResponse } from "./kinds/locked-response.ts";
 export type { Mutexes } from "./kinds/mutexes.ts";
-export type { ReadWriteLock } from "./kinds/read-write.ts";
+export type { ReadWriteLock } from "./kinds/read-write-lock.ts";
 export type { Semaphore, Weight } from "./kinds/semaphore.ts";
 export type {
   TransactionFunction,
   TransactionOptions,
   TransactionResult,
 } from "./kinds/transaction.ts";
-export type { UpdateFunction, UpdateOptions } from "./kinds/update.ts";
-export type { AdoptOptions } from "./lease/adopt.ts";
-export type { Lease, LeaseJSON } from "./lease/lease.ts";
+export type { UpdateFunction, UpdateOptions } from "./kinds/update-value.ts";
 export type {
   AcquireOptions,
   DefaultOptions,
   Renewal,
   RequestOptions,
   TryAcquireOptions,
-} from "./lease/options.ts";
-export type { NodeHealth, NodeState } from "./quorum/health.ts";
+} from "./lease/acquire-options.ts";
+export type { AdoptOptions } from "./lease/adopt.ts";
+export type { Lease, LeaseJSON } from "./lease/lease.ts";
 export { type FoundingOptions, foundQuorum } from "./quorum/initialize.ts";
+export type { NodeHealth, NodeState } from "./quorum/node-health.ts";
 export type { QuorumOptions } from "./quorum/options.ts";
 export { type HealthOptions, type QuorumStore, quorumStore } from "./quorum/quorum-store.ts";
-export type { AcksOptions } from "./store/acks.ts";
 export type { StoreTiming } from "./store/create-store.ts";
 export {
   type Answer,
@@ -73,6 +85,7 @@ export {
   within,
   withRetries,
 } from "./store/deprecated.ts";
+export type { AcksOptions } from "./store/replica-acks.ts";
 export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry-options.ts";

@@ -1,5 +1,5 @@
+import { MAX_NAME_LENGTH } from "./argument-limits.ts";
 import { invalid } from "./errors.ts";
-import { MAX_NAME_LENGTH } from "./limits.ts";
 
 /**
  * Characters that must be escaped in keys: the escape character, hash tag braces, whitespace, control characters, and

@@ -1,6 +1,6 @@
-import { polyfillSignal } from "./abort.ts";
+import { polyfillSignal } from "./abort-signals.ts";
+import { MAX_METADATA_LENGTH } from "./argument-limits.ts";
 import { invalid } from "./errors.ts";
-import { MAX_METADATA_LENGTH } from "./limits.ts";
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
 export function checkObject(value: unknown, label: string): void {

@@ -1,4 +1,4 @@
-import { processEnv } from "../core/platform.ts";
+import { processEnv } from "../core/platform-and-env.ts";
 import { findDatabase, readNamespace } from "../core/store/env-vars.ts";
 import type { Store } from "../core/store/store.ts";
 

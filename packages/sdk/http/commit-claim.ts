@@ -1,9 +1,9 @@
 import { HoldfastError, invalid } from "../core/errors.ts";
-import { isCorrectableStatus } from "../runs/results/response-rule.ts";
-import { combineRememberFns, type GrantedClaim } from "./claim.ts";
-import { allowsCorrectedRequest } from "./key-reuse.ts";
-import { claimChain } from "./nesting.ts";
-import { allowsRerunIfInterrupted, type StoredOutcome } from "./remember.ts";
+import { isCorrectableStatus } from "../runs/results/classify-response.ts";
+import { combineRememberFns, type GrantedClaim } from "./idempotency-key-claim.ts";
+import { allowsCorrectedRequest } from "./idempotency-key-reuse.ts";
+import { claimChain } from "./nested-wrappers.ts";
+import { allowsRerunIfInterrupted, type StoredOutcome } from "./response-storage-rules.ts";
 import {
   INTERRUPTED_RESPONSE,
   type ResponseToStore,

@@ -1,4 +1,4 @@
-import type { Bytes } from "./bodies.ts";
+import type { Bytes } from "./body-streams.ts";
 
 // A stored response may be compressed with an encoding that the retry doesn't accept.
 

@@ -1,8 +1,8 @@
-import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin.ts";
+import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin-key-actions.ts";
 import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts";
-import { isResponse } from "../runs/results/response-rule.ts";
-import { decodeResult } from "../runs/results/result.ts";
-import { Problem } from "./problem.ts";
+import { isResponse } from "../runs/results/classify-response.ts";
+import { decodeResult } from "../runs/results/serialize-result.ts";
+import { Problem } from "./problem-details.ts";
 import { mayBeRequestKey, type ResponseSummary, summarizeResponse } from "./response-summary.ts";
 import { replayResponse, type StoredResponse, TOO_LARGE_RESPONSE } from "./stored-response.ts";
 

@@ -1,6 +1,6 @@
-import { copyResponse, mayBeDecoded, partsToCopy } from "../core/calls/fetched-body.ts";
-import { cloneAndRetain } from "../runs/results/clone.ts";
-import { isResponse } from "../runs/results/response-rule.ts";
+import { copyResponse, mayBeDecoded, partsToCopy } from "../core/calls/detect-decompressed-body.ts";
+import { isResponse } from "../runs/results/classify-response.ts";
+import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
 
 /**
  * If `fetch` decompressed the response, returns a copy without the headers that no longer apply. An unnecessary copy

@@ -1,19 +1,29 @@
-import { combineSignals } from "../core/abort.ts";
-import type { RunInBackground } from "../core/background.ts";
+import { combineSignals } from "../core/abort-signals.ts";
+import type { RunInBackground } from "../core/background-work.ts";
 import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
-import type { OnceOutcome, OnceRun } from "../once/outcome.ts";
-import { withResolvers } from "../runs/with-resolvers.ts";
-import { type Claim, combineRememberFns, type GrantedClaim, setGrantedClaim } from "./claim.ts";
-import { commit, settleClaim, shouldRemember } from "./commit.ts";
-import type { Fingerprints } from "./fingerprint.ts";
-import { findResponseOrReleaseKey } from "./key-reuse.ts";
+import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
+import { withResolvers } from "../runs/promise-with-resolvers.ts";
+import { commit, settleClaim, shouldRemember } from "./commit-claim.ts";
+import {
+  type Claim,
+  combineRememberFns,
+  type GrantedClaim,
+  setGrantedClaim,
+} from "./idempotency-key-claim.ts";
+import { findResponseOrReleaseKey } from "./idempotency-key-reuse.ts";
+import type { CheckedOptions } from "./idempotency-options.ts";
 import { isLegacyFingerprintMismatch } from "./legacy.ts";
-import { hasSibling } from "./nesting.ts";
-import type { CheckedOptions } from "./options.ts";
-import { Problem, problemFor, responseIfDisconnected } from "./problem.ts";
-import { allowsRerunIfInterrupted, type ResponseStorageRules, type StoredOutcome } from "./remember.ts";
-import type { RequestHead } from "./request.ts";
+import { hasSibling } from "./nested-wrappers.ts";
+import { Problem, problemFor, responseIfDisconnected } from "./problem-details.ts";
+import type { Fingerprints } from "./request-fingerprint.ts";
+import type { RequestHead } from "./request-head-and-body.ts";
+import {
+  allowsRerunIfInterrupted,
+  type ResponseStorageRules,
+  type StoredOutcome,
+} from "./response-storage-rules.ts";
+import { waitBriefly, withTimeout } from "./response-timeouts.ts";
 import type { IdempotentRun } from "./run.ts";
 import {
   INTERRUPTED_RESPONSE,
@@ -22,7 +32,6 @@ import {
   type StoredResponse,
   TOO_LARGE_RESPONSE,
 } from "./stored-response.ts";
-import { waitBriefly, withTimeout } from "./time-limit.ts";
 
 // Runs a keyed request as a `once` call whose result is the stored response.
 

@@ -1,5 +1,5 @@
 import { sha256 } from "../core/digest.ts";
-import type { Bytes } from "./bodies.ts";
+import type { Bytes } from "./body-streams.ts";
 
 /** Returns a hex SHA-256 of the parts. Part boundaries affect the hash. */
 export async function digest(parts: readonly unknown[], bytes?: Bytes): Promise<string> {

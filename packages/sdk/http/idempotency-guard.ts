@@ -1,18 +1,23 @@
-import { createBackgroundRunner } from "../core/background.ts";
+import { createBackgroundRunner } from "../core/background-work.ts";
 import { invalid } from "../core/errors.ts";
 import { createOnceFor } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
-import { type GrantedClaim, grantedClaimOf } from "./claim.ts";
-import { createClientResolver, type PlatformContext } from "./connection.ts";
-import { fingerprintsOf } from "./fingerprint.ts";
+import { createClientResolver, type PlatformContext } from "./client-resolver.ts";
 import { type HandleResult, handleOnce, type RequestHandler } from "./handle-once.ts";
-import { callerByAuthorization, checkCaller, checkCustomKey, parseIdempotencyKey } from "./key.ts";
-import { claimChain, deferToOuter, nestedOnceKey, supersedeClaims } from "./nesting.ts";
-import { checkOptions, type IdempotentOptions } from "./options.ts";
-import { Problem } from "./problem.ts";
-import { type BodyLimits, declaresBody, type RequestBody } from "./request.ts";
-import { hashCallerAndKey } from "./request-key.ts";
+import { type GrantedClaim, grantedClaimOf } from "./idempotency-key-claim.ts";
+import { checkOptions, type IdempotentOptions } from "./idempotency-options.ts";
+import { claimChain, deferToOuter, nestedOnceKey, supersedeClaims } from "./nested-wrappers.ts";
+import { Problem } from "./problem-details.ts";
+import { fingerprintsOf } from "./request-fingerprint.ts";
+import { type BodyLimits, declaresBody, type RequestBody } from "./request-head-and-body.ts";
+import { hashCallerAndKey } from "./request-once-key.ts";
 import { type IdempotentRun, idempotentRun } from "./run.ts";
+import {
+  callerByAuthorization,
+  checkCaller,
+  checkCustomKey,
+  parseIdempotencyKey,
+} from "./validate-key-and-caller.ts";
 
 // Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
 // file identifies a request, and handle-once.ts runs it. Adapters only describe the request and start the handler.

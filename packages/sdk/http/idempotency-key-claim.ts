@@ -1,5 +1,5 @@
-import type { OnceRun } from "../once/outcome.ts";
-import { type ShouldStoreResponse, shouldReleaseKey } from "./remember.ts";
+import type { OnceRun } from "../once/outcome-types.ts";
+import { type ShouldStoreResponse, shouldReleaseKey } from "./response-storage-rules.ts";
 import type { IdempotentRun } from "./run.ts";
 
 export interface Claim {

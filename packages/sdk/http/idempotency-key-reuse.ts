@@ -1,7 +1,7 @@
 import { hasCode } from "../core/errors.ts";
 import type { Once } from "../once/create-once.ts";
 import type { OnceCall, OnceOptions } from "../once/options.ts";
-import { isCorrectableStatus } from "../runs/results/response-rule.ts";
+import { isCorrectableStatus } from "../runs/results/classify-response.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
 // Handles a key reused with a different request. That's a client error, unless the stored response (such as a 400)

@@ -1,12 +1,12 @@
 import { invalid } from "../core/errors.ts";
 import { parseUrl } from "../core/parse-url.ts";
-import { checkFlag, checkKnown, checkWhole } from "../core/validate.ts";
+import { checkFlag, checkKnown, checkWhole } from "../core/validate-arguments.ts";
 import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
-import { checkFunction } from "../runs/validate.ts";
-import type { ConnectionOptions } from "./connection.ts";
-import { isFinal, type ResponseStorageRules } from "./remember.ts";
-import type { BodyLimits } from "./request.ts";
-import { checkTimeout } from "./time-limit.ts";
+import { checkFunction } from "../runs/limits-and-validation.ts";
+import type { ConnectionOptions } from "./client-resolver.ts";
+import type { BodyLimits } from "./request-head-and-body.ts";
+import { isFinal, type ResponseStorageRules } from "./response-storage-rules.ts";
+import { checkTimeout } from "./response-timeouts.ts";
 
 type CustomKey = string | number | null | undefined;
 type Caller = string | number | null | undefined;

@@ -1,5 +1,5 @@
 export { idempotent } from "./fetch/idempotent.ts";
-export type { IdempotentOptions } from "./options.ts";
-export { isFinal } from "./remember.ts";
-export { onceKeyOfRequest } from "./request-key.ts";
+export type { IdempotentOptions } from "./idempotency-options.ts";
+export { onceKeyOfRequest } from "./request-once-key.ts";
+export { isFinal } from "./response-storage-rules.ts";
 export { type IdempotentRun, idempotentRun } from "./run.ts";

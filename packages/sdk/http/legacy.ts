@@ -1,4 +1,4 @@
-import type { Fingerprints } from "./fingerprint.ts";
+import type { Fingerprints } from "./request-fingerprint.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
 // Handles responses stored by prerelease 3. In that release, a key kept the fingerprint of a rejected request even

@@ -1,8 +1,8 @@
-import { isResponse } from "../runs/results/response-rule.ts";
-import { type Claim, type GrantedClaim, grantedClaimOf } from "./claim.ts";
-import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./remember.ts";
-import type { RequestHead } from "./request.ts";
-import { onceKeyOf } from "./request-key.ts";
+import { isResponse } from "../runs/results/classify-response.ts";
+import { type Claim, type GrantedClaim, grantedClaimOf } from "./idempotency-key-claim.ts";
+import type { RequestHead } from "./request-head-and-body.ts";
+import { onceKeyOf } from "./request-once-key.ts";
+import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./response-storage-rules.ts";
 import { idempotentRun } from "./run.ts";
 import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 

@@ -1,5 +1,5 @@
 import { HoldfastError, LockTimeoutError } from "../core/errors.ts";
-import { ClosedError } from "../runs/closing.ts";
+import { ClosedError } from "../runs/graceful-shutdown.ts";
 
 const PROBLEM_DEFINITIONS = {
   "key-missing": [400, "Idempotency-Key is missing"],

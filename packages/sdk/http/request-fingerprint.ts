@@ -1,5 +1,5 @@
-import { digest } from "./digest.ts";
-import type { RequestBody, RequestHead } from "./request.ts";
+import { digest } from "./hash-parts.ts";
+import type { RequestBody, RequestHead } from "./request-head-and-body.ts";
 
 export interface Fingerprints {
   /** Hashes of the request as sent, which all versions compare. The first is stored with the key. */

@@ -1,6 +1,6 @@
 import { sha256 } from "../core/digest.ts";
-import type { Bytes } from "./bodies.ts";
-import { Problem } from "./problem.ts";
+import type { Bytes } from "./body-streams.ts";
+import { Problem } from "./problem-details.ts";
 
 /** The subset of `Request` needed before reading the body. */
 export interface RequestHead {

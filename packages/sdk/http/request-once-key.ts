@@ -1,6 +1,6 @@
 import { invalid } from "../core/errors.ts";
-import { digest } from "./digest.ts";
-import { parseIdempotencyKey } from "./key.ts";
+import { digest } from "./hash-parts.ts";
+import { parseIdempotencyKey } from "./validate-key-and-caller.ts";
 
 /** Only the hash is stored, because `caller` may contain a bearer token. */
 export function hashCallerAndKey(caller: string | number, key: string): Promise<string> {

@@ -2,7 +2,7 @@ import {
   classifyResponse,
   type ShouldStoreResponse,
   shouldReleaseKey,
-} from "../runs/results/response-rule.ts";
+} from "../runs/results/classify-response.ts";
 import { INTERRUPTED_RESPONSE, type ResponseToStore, type StorageOptions } from "./stored-response.ts";
 
 // Decides what to store for a key. Once the handler starts, only the handler's own response can release the key. A

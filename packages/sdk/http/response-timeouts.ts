@@ -1,7 +1,7 @@
+import { DAY_MS } from "../core/argument-limits.ts";
 import { raceTimeout, sleep, systemClock } from "../core/clock.ts";
-import { DAY_MS } from "../core/limits.ts";
-import { checkMs } from "../core/validate.ts";
-import { Problem } from "./problem.ts";
+import { checkMs } from "../core/validate-arguments.ts";
+import { Problem } from "./problem-details.ts";
 
 /** @throws HoldfastError `invalid-argument`. */
 export function checkTimeout(timeoutMs: number | undefined): number | undefined {

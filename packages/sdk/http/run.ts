@@ -1,4 +1,4 @@
-import type { OnceRun } from "../once/outcome.ts";
+import type { OnceRun } from "../once/outcome-types.ts";
 
 /** One execution of a handler for an idempotency key. */
 export interface IdempotentRun extends OnceRun {

@@ -1,9 +1,9 @@
-import { fromBase64, toBase64 } from "../runs/results/bytes.ts";
+import { fromBase64, toBase64 } from "../runs/results/base64.ts";
 import { headersToStore, readBodyUpTo } from "../runs/results/read-response.ts";
-import { type Bytes, isStreamingResponse } from "./bodies.ts";
-import { acceptsEncoding, decompress } from "./encoding.ts";
-import { Problem } from "./problem.ts";
-import type { RequestHead } from "./request.ts";
+import { type Bytes, isStreamingResponse } from "./body-streams.ts";
+import { acceptsEncoding, decompress } from "./content-encoding.ts";
+import { Problem } from "./problem-details.ts";
+import type { RequestHead } from "./request-head-and-body.ts";
 
 /**
  * A stored response, or the reason it wasn't stored.

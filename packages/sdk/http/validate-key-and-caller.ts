@@ -1,6 +1,6 @@
-import { warnOnce } from "../core/warn.ts";
-import { findMissingValues } from "../once/missing-value.ts";
-import { Problem } from "./problem.ts";
+import { warnOnce } from "../core/warn-once.ts";
+import { findMissingValues } from "../once/detect-missing-values.ts";
+import { Problem } from "./problem-details.ts";
 
 // The key and the caller's identity come from the client, so an invalid value gets a 4xx response. If the app's options
 // could be at fault, a warning is also logged for the developer.

@@ -1,10 +1,10 @@
 import { hasCode } from "../core/errors.ts";
 import type { RunOptions } from "../core/store/store.ts";
-import { taskLock } from "../runs/commands/keys.ts";
+import { taskLock } from "../runs/commands/redis-key-names.ts";
 import type { CronCommands, ForgetAsk, TaskRecord } from "../runs/commands/task-commands.ts";
-import { TASK_LIMITS } from "../runs/validate.ts";
+import { TASK_LIMITS } from "../runs/limits-and-validation.ts";
 import { keyStateOf } from "./key-state.ts";
-import type { OnceState } from "./outcome.ts";
+import type { OnceState } from "./outcome-types.ts";
 
 // Operator actions on keys, shared by the CLI, service, and dashboard.
 

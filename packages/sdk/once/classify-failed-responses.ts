@@ -3,8 +3,8 @@ import {
   isUnsuccessfulResponse,
   type ShouldStoreResponse,
   shouldReleaseKey,
-} from "../runs/results/response-rule.ts";
-import { asThrownSuccess } from "../runs/results/thrown-success.ts";
+} from "../runs/results/classify-response.ts";
+import { asThrownSuccess } from "../runs/results/thrown-redirect-or-404.ts";
 
 // If `remember` returns false for a response, the attempt is recorded as an ordinary failure. Every Holdfast version
 // understands that state and runs the function again.

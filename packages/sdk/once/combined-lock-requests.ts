@@ -1,15 +1,15 @@
 import { elapsedMs, instant } from "../core/clock.ts";
-import { randomToken } from "../core/commands/target.ts";
+import { randomToken } from "../core/commands/attempt-types.ts";
 import type { Lease } from "../core/index.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
-import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined-requests.ts";
-import { createFinishSender, type SendFinish } from "../runs/attempt/record.ts";
+import { beginWithAcquire, finishWithRelease } from "../runs/attempt/piggyback-on-lock.ts";
+import { createFinishSender, type SendFinish } from "../runs/attempt/record-outcome.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";
-import { unknownStateError } from "../runs/attempt/start.ts";
-import type { OwnDatabase, TaskContext } from "../runs/context.ts";
-import type { OnceCommands } from "./commands/once-commands.ts";
+import { unknownStateError } from "../runs/attempt/start-requests.ts";
+import type { OwnDatabase, TaskContext } from "../runs/client-context.ts";
+import type { OnceCommands } from "./commands/combined-lock-commands.ts";
 import type { OncePlan } from "./options.ts";
-import type { TryStartAttempt } from "./requests.ts";
+import type { TryStartAttempt } from "./start-result-types.ts";
 
 /**
  * Saves requests by starting an attempt in the request that acquires the lock, and finishing the attempt in the request

@@ -1,6 +1,6 @@
-import { cloneAndRetain } from "../runs/results/clone.ts";
-import { BufferedResponse } from "../runs/results/codecs.ts";
+import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
 import { headersToStore, readBodyUpTo } from "../runs/results/read-response.ts";
+import { BufferedResponse } from "../runs/results/value-codecs.ts";
 
 /**
  * Reads a clone of the response so the caller can still read the original.

@@ -1,7 +1,6 @@
 import { invalid } from "../core/errors.ts";
-import { runTaskCall } from "../runs/attempt/call.ts";
-import { findPiggybackDatabase } from "../runs/attempt/combined-requests.ts";
-import type { Closable } from "../runs/closing.ts";
+import { findPiggybackDatabase } from "../runs/attempt/piggyback-on-lock.ts";
+import { runTaskCall } from "../runs/attempt/run-task-call.ts";
 import {
   type CronBackend,
   type CronClientOptions,
@@ -9,16 +8,17 @@ import {
   createStoreContext,
   type StoreContextOptions,
   type TaskContext,
-} from "../runs/context.ts";
-import { callOnce } from "./call.ts";
-import { createCombinedStart } from "./combined-requests.ts";
-import { keyCommands } from "./commands/key-commands.ts";
-import { onceCommands } from "./commands/once-commands.ts";
+} from "../runs/client-context.ts";
+import type { Closable } from "../runs/graceful-shutdown.ts";
+import { createCombinedStart } from "./combined-lock-requests.ts";
+import { onceCommands } from "./commands/combined-lock-commands.ts";
+import { keyCommands } from "./commands/standalone-key-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
-import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
+import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome-types.ts";
 import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
-import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./separate-requests.ts";
-import { createWaitFactory } from "./wait.ts";
+import { callOnce } from "./run-or-replay.ts";
+import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./separate-lock-requests.ts";
+import { createWaitFactory } from "./wait-for-result.ts";
 
 /** Options for `createOnce`. */
 export interface CreateOnceOptions extends StoreContextOptions {}

@@ -1,6 +1,6 @@
-import { newerFormatError } from "../runs/commands/replies.ts";
+import { newerFormatError } from "../runs/commands/decode-replies.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
-import type { OnceState } from "./outcome.ts";
+import type { OnceState } from "./outcome-types.ts";
 
 /** @throws HoldfastError `refused` if a newer version wrote the record. */
 export function keyStateOf({ state, error }: TaskRecord): OnceState["state"] {

@@ -1,5 +1,5 @@
-import type { Attempt } from "../runs/attempt/plan.ts";
-import type { ThrownAnswer } from "../runs/results/thrown-success.ts";
+import type { Attempt } from "../runs/attempt/task-plan.ts";
+import type { ThrownAnswer } from "../runs/results/thrown-redirect-or-404.ts";
 
 /** The argument passed to the `once` callback. */
 export type OnceRun = Attempt;

@@ -1,16 +1,16 @@
-import { randomToken } from "../core/commands/target.ts";
+import { randomToken } from "../core/commands/attempt-types.ts";
 import { HoldfastError, invalid, withLockNames } from "../core/errors.ts";
-import { checkKnown } from "../core/validate.ts";
-import { taskLock } from "../runs/commands/keys.ts";
+import { checkKnown } from "../core/validate-arguments.ts";
+import type { TaskContext } from "../runs/client-context.ts";
+import { taskLock } from "../runs/commands/redis-key-names.ts";
 import type { OnceDetails, TaskRecord } from "../runs/commands/task-commands.ts";
-import type { TaskContext } from "../runs/context.ts";
-import { toThrownResponse } from "../runs/results/thrown-success.ts";
-import { checkFunction } from "../runs/validate.ts";
-import type { SucceededReply } from "./commands/once-commands.ts";
-import { recreateFailure } from "./failure.ts";
+import { checkFunction } from "../runs/limits-and-validation.ts";
+import { toThrownResponse } from "../runs/results/thrown-redirect-or-404.ts";
+import type { SucceededReply } from "./commands/combined-lock-commands.ts";
 import { keyStateOf } from "./key-state.ts";
 import { checkKey } from "./options.ts";
-import type { OnceState } from "./outcome.ts";
+import type { OnceState } from "./outcome-types.ts";
+import { recreateFailure } from "./serialize-failure.ts";
 import { decodeOnceResult } from "./stored-result.ts";
 
 /** Options for `once.forget`. */

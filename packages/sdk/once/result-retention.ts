@@ -1,6 +1,6 @@
 import { HoldfastError } from "../core/errors.ts";
-import { checkMs } from "../core/validate.ts";
-import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/validate.ts";
+import { checkMs } from "../core/validate-arguments.ts";
+import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/limits-and-validation.ts";
 
 export interface Retention {
   readonly keepForMs: number;

@@ -1,16 +1,20 @@
 import { hasCode } from "../core/errors.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
-import { fingerprintMismatchError, MAX_STALE_LEASES, unknownStateError } from "../runs/attempt/start.ts";
-import type { TaskContext } from "../runs/context.ts";
-import { recreateThrow, toThrownResponse } from "../runs/results/thrown-success.ts";
-import type { SucceededReply } from "./commands/once-commands.ts";
-import { recreateFailure } from "./failure.ts";
+import {
+  fingerprintMismatchError,
+  MAX_STALE_LEASES,
+  unknownStateError,
+} from "../runs/attempt/start-requests.ts";
+import type { TaskContext } from "../runs/client-context.ts";
+import { recreateThrow, toThrownResponse } from "../runs/results/thrown-redirect-or-404.ts";
+import type { SucceededReply } from "./commands/combined-lock-commands.ts";
 import type { OncePlan } from "./options.ts";
-import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome.ts";
-import type { Busy, StartResult, TryStartAttempt } from "./requests.ts";
+import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome-types.ts";
 import { runOnce } from "./run.ts";
+import { recreateFailure } from "./serialize-failure.ts";
+import type { Busy, StartResult, TryStartAttempt } from "./start-result-types.ts";
 import { decodeOnceResult } from "./stored-result.ts";
-import type { ResultWait } from "./wait.ts";
+import type { ResultWait } from "./wait-for-result.ts";
 
 export async function callOnce<T>(
   context: TaskContext,

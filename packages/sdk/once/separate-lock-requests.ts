@@ -6,14 +6,14 @@ import {
   leaseOptions,
   type StartRejection,
   unknownStateError,
-} from "../runs/attempt/start.ts";
+} from "../runs/attempt/start-requests.ts";
+import type { TaskContext } from "../runs/client-context.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
-import type { TaskContext } from "../runs/context.ts";
-import { fingerprintsDiffer } from "../runs/validate.ts";
-import type { FailedReply, SucceededReply } from "./commands/once-commands.ts";
+import { fingerprintsDiffer } from "../runs/limits-and-validation.ts";
+import type { FailedReply, SucceededReply } from "./commands/combined-lock-commands.ts";
 import type { OncePlan } from "./options.ts";
 import { toSucceededReply } from "./peek-and-forget.ts";
-import type { StartResult, TryStartAttempt } from "./requests.ts";
+import type { StartResult, TryStartAttempt } from "./start-result-types.ts";
 
 /** Maximum requests per try: check the key, read the record, and acquire. */
 export const SEPARATE_REQUESTS_PER_TRY = 3;

@@ -1,8 +1,13 @@
-import { FULL_CODECS } from "../runs/results/codecs.ts";
-import { isResponse } from "../runs/results/response-rule.ts";
-import { decodeResult, encodeResult, type StoredResult, unstorableResult } from "../runs/results/result.ts";
-import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
-import type { SucceededReply } from "./commands/once-commands.ts";
+import { isResponse } from "../runs/results/classify-response.ts";
+import {
+  decodeResult,
+  encodeResult,
+  type StoredResult,
+  unstorableResult,
+} from "../runs/results/serialize-result.ts";
+import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-redirect-or-404.ts";
+import { FULL_CODECS } from "../runs/results/value-codecs.ts";
+import type { SucceededReply } from "./commands/combined-lock-commands.ts";
 import { copyResponse } from "./copy-response.ts";
 
 // Legacy builds may run alongside this one, so results use the legacy format when possible. A result that needs newer

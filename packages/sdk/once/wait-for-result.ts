@@ -1,12 +1,12 @@
 import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
-import { randomToken } from "../core/commands/target.ts";
+import { randomToken } from "../core/commands/attempt-types.ts";
 import { LockTimeoutError } from "../core/index.ts";
 import { WakeUpStream } from "../core/queue/wake-up-stream.ts";
 import { perRequest } from "../core/request-scope.ts";
 import type { Subscribe } from "../core/store/store.ts";
-import { onceChannel } from "../runs/commands/keys.ts";
+import { onceChannel } from "../runs/commands/redis-key-names.ts";
 import type { OncePlan } from "./options.ts";
-import type { Busy } from "./requests.ts";
+import type { Busy } from "./start-result-types.ts";
 
 // Calls waiting on a key don't queue for its lock, because they all want the result at the same time. They subscribe to
 // the key's channel, which announces the end of each attempt. They also poll, because a crash isn't announced.

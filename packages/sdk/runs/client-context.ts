@@ -1,4 +1,4 @@
-import { createBackgroundRunner } from "../core/background.ts";
+import { createBackgroundRunner } from "../core/background-work.ts";
 import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
 import { createEmitter, type Emit, notify } from "../core/events.ts";
@@ -7,12 +7,17 @@ import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
-import { checkKeepsValues } from "../core/store/wrong-client.ts";
-import { checkKnown } from "../core/validate.ts";
-import { type Closable, createInFlightRuns, type InFlightRuns, trackBackgroundWork } from "./closing.ts";
+import { checkKeepsValues } from "../core/store/wrong-client-error.ts";
+import { checkKnown } from "../core/validate-arguments.ts";
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
-import { checkFunction, checkText, TASK_LIMITS } from "./validate.ts";
+import {
+  type Closable,
+  createInFlightRuns,
+  type InFlightRuns,
+  trackBackgroundWork,
+} from "./graceful-shutdown.ts";
+import { checkFunction, checkText, TASK_LIMITS } from "./limits-and-validation.ts";
 
 /** An event about this client's runs. Durations are in milliseconds. Events never contain results or secrets. */
 export type RunEvent =

@@ -1,4 +1,4 @@
-import type { RunInBackground } from "../core/background.ts";
+import type { RunInBackground } from "../core/background-work.ts";
 import { CloseController } from "../core/calls/close-controller.ts";
 import { closeDeadline, endLeases, waitWhile } from "../core/calls/shutdown.ts";
 import type { Clock } from "../core/clock.ts";

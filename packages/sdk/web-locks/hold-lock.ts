@@ -1,9 +1,9 @@
-import { guardSignal } from "../core/abort.ts";
+import { guardSignal } from "../core/abort-signals.ts";
 import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
 import { startCallback } from "../core/lease/start-callback.ts";
-import type { RequestArguments } from "./arguments.ts";
+import type { RequestArguments } from "./request-arguments.ts";
 import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 

@@ -1,7 +1,12 @@
 import type { Inspection } from "../core/index.ts";
 import { perRequest } from "../core/request-scope.ts";
-import { checkArguments, convertArguments, fromInternalLockName, toInternalLockName } from "./arguments.ts";
 import { checkManagerOptions, type LockManagerOptions, type LocksBelow } from "./manager-options.ts";
+import {
+  checkArguments,
+  convertArguments,
+  fromInternalLockName,
+  toInternalLockName,
+} from "./request-arguments.ts";
 import { type ManagerContext, requestLock } from "./request-lock.ts";
 import { createTaskQueue } from "./task-queue.ts";
 import type { LockInfo, LockManager, LockManagerSnapshot, LockMode } from "./types.ts";

@@ -1,4 +1,4 @@
-import { MAX_NAME_LENGTH } from "../core/limits.ts";
+import { MAX_NAME_LENGTH } from "../core/argument-limits.ts";
 import type { Lock, LockMode } from "./types.ts";
 
 export interface RequestArguments {

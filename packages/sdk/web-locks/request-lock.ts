@@ -1,8 +1,8 @@
-import { onAbort } from "../core/abort.ts";
+import { onAbort } from "../core/abort-signals.ts";
 import type { Lease } from "../core/index.ts";
-import type { RequestArguments } from "./arguments.ts";
 import { holdLock, invokeCallback } from "./hold-lock.ts";
 import type { LocksBelow, ResolvedManagerOptions } from "./manager-options.ts";
+import type { RequestArguments } from "./request-arguments.ts";
 import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 
 export function requestLock(

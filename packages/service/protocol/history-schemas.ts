@@ -11,8 +11,8 @@ import {
   sinceQueryParam,
   timestamp,
 } from "./common-schemas.ts";
-import { freshnessFields, lockRow } from "./inspect.ts";
-import { jobState } from "./jobs.ts";
+import { freshnessFields, lockRow } from "./inspect-schemas.ts";
+import { jobState } from "./job-schemas.ts";
 import { EVENT_TYPES, type LockEventBody } from "./shared-types.ts";
 
 /** Schema for a lock history event. The history only covers requests through this service. */

@@ -1,7 +1,7 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
 import { duration, fence, jobCursor, metadata, timestamp, within } from "./common-schemas.ts";
-import { job, nowField } from "./tasks.ts";
+import { job, nowField } from "./task-schemas.ts";
 
 const jobRun = z
   .object({

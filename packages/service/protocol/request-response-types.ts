@@ -1,12 +1,12 @@
 import type { z } from "@hono/zod-openapi";
-import type * as accounts from "./accounts.ts";
-import type * as acquireSchemas from "./acquire.ts";
-import type * as history from "./history.ts";
-import type * as inspectSchemas from "./inspect.ts";
-import type * as jobs from "./jobs.ts";
-import type * as leaseSchemas from "./leases.ts";
-import type * as tasks from "./tasks.ts";
-import type * as watchSchemas from "./watch.ts";
+import type * as accounts from "./account-schemas.ts";
+import type * as acquireSchemas from "./acquire-schemas.ts";
+import type * as history from "./history-schemas.ts";
+import type * as inspectSchemas from "./inspect-schemas.ts";
+import type * as jobs from "./job-schemas.ts";
+import type * as leaseSchemas from "./lease-schemas.ts";
+import type * as tasks from "./task-schemas.ts";
+import type * as watchSchemas from "./watch-schemas.ts";
 
 /** Request types are schema inputs, and response types are schema outputs. */
 

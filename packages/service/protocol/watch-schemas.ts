@@ -1,5 +1,5 @@
 import { z } from "@hono/zod-openapi";
-import { wakeChannel } from "./acquire.ts";
+import { wakeChannel } from "./acquire-schemas.ts";
 import { attemptHash, fence, jwtSubject, lockName, metadata, timestamp } from "./common-schemas.ts";
 
 const watchedNames = z

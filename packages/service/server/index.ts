@@ -1,14 +1,6 @@
 export { lockService } from "./app/lock-service.ts";
 export type { AlertsOptions, AlertWebhook } from "./options/alerts.ts";
-export type {
-  LockHappened,
-  RefusedEvent,
-  RequestEvent,
-  ServiceEvent,
-  TroubleEvent,
-} from "./options/events.ts";
-export { jsonLogs } from "./options/events.ts";
-export type { JwtIssuer } from "./options/jwt.ts";
+export type { JwtIssuer } from "./options/jwt-issuers.ts";
 export type {
   HistoryOptions,
   LockNode,
@@ -16,5 +8,13 @@ export type {
   NodesOptions,
   Principal,
 } from "./options/options.ts";
-export { misconfigured, Problem, type ProblemExtras } from "./problem.ts";
+export type {
+  LockHappened,
+  RefusedEvent,
+  RequestEvent,
+  ServiceEvent,
+  TroubleEvent,
+} from "./options/service-events.ts";
+export { jsonLogs } from "./options/service-events.ts";
+export { misconfigured, Problem, type ProblemExtras } from "./problem-response.ts";
 export { optionsFromVariables, type ServiceVariables } from "./variables/index.ts";

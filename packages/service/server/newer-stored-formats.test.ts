@@ -84,7 +84,7 @@ test.each([
   },
 );
 
-test("replay ignores unknown fields in a response stored by a newer version", async () => {
+test("replayResponse ignores unknown fields in a response stored by a newer version", async () => {
   const kept = { status: 201, headers: [["content-type", "text/plain"]], text: "done", trailers: [] };
   const response = await replayResponse(kept as unknown as StoredResponse, new Request("http://app"));
   expect([response.status, await response.text()]).toEqual([201, "done"]);

@@ -4,11 +4,11 @@ import type { ExecutionContext, Hono } from "hono";
 import { afterAll, beforeAll, expect, vi } from "vitest";
 import type { AuditEntry, CreatedKey, CreateKeyRequest, LeaseBody } from "../protocol/index.ts";
 import { lockService } from "./app/lock-service.ts";
-import { type EventInput, recordEvents } from "./history/record.ts";
-import { CommandBatch } from "./instance/batch.ts";
-import type { ServiceContext } from "./instance/context.ts";
-import { getService } from "./instance/service.ts";
-import { forTenant, type TenantContext } from "./instance/tenant.ts";
+import { type EventInput, recordEvents } from "./history/record-events.ts";
+import { CommandBatch } from "./instance/command-batch.ts";
+import type { ServiceContext } from "./instance/handler-types.ts";
+import { getService } from "./instance/service-state.ts";
+import { forTenant, type TenantContext } from "./instance/tenant-context.ts";
 import type { LockServiceOptions, Principal } from "./options/options.ts";
 
 export const OPERATOR_KEY = "the-operator's-own-key-of-these-tests";

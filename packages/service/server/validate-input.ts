@@ -2,7 +2,7 @@ import { bufferBody } from "@holdfast/sdk/internal";
 import type { z } from "@hono/zod-openapi";
 import type { MiddlewareHandler } from "hono";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
-import { misconfigured, Problem, validationProblem } from "./problem.ts";
+import { misconfigured, Problem, validationProblem } from "./problem-response.ts";
 
 /** Validation errors name fields but never echo values, which may be secret. */
 

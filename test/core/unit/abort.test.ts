@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../../packages/dev/testing/index.ts";
-import { onAbort } from "../../../packages/sdk/core/abort.ts";
+import { onAbort } from "../../../packages/sdk/core/abort-signals.ts";
 
 it("onAbort removes its shared listener with the last callback and adds one for the next callback", () => {
   const { signal } = new AbortController();

@@ -2,10 +2,10 @@ import { Redis } from "@upstash/redis";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { createLocks, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
-import { safeErrorMessage } from "../../../packages/sdk/core/store/redact.ts";
+import { safeErrorMessage } from "../../../packages/sdk/core/store/redact-secrets.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
-import type { Connection } from "../../../packages/sdk/stores/redis/store/connection.ts";
-import { createTransportSend } from "../../../packages/sdk/stores/redis/store/send.ts";
+import type { Connection } from "../../../packages/sdk/stores/redis/store/client-connection.ts";
+import { createTransportSend } from "../../../packages/sdk/stores/redis/store/send-commands.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 
 const TOKEN = "the-callers-credential";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { sleepUntil } from "../schedule/time.ts";
 

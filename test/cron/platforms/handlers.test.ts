@@ -7,7 +7,7 @@ import {
   fromVercel,
   vercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { cronClient, throwing } from "../client.ts";
 import { sleepUntil } from "../schedule/time.ts";

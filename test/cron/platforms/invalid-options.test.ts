@@ -6,7 +6,7 @@ import {
   vercelCron,
   withVercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
-import { MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 type Create = (options: CronHandlerOptions) => unknown;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { deriveScheduledTime } from "../../../packages/sdk/cron/schedule/derive-time.ts";
-import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
+import { deriveScheduledTime } from "../../../packages/sdk/cron/schedule/derive-scheduled-time.ts";
+import { parseSchedule } from "../../../packages/sdk/cron/schedule/parse-schedule.ts";
 
 const DAY_MS = 86_400_000;
 

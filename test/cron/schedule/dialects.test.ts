@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ScheduleDialect } from "../../../packages/sdk/cron/schedule/expression.ts";
-import { parseSchedule, timesBetween } from "../../../packages/sdk/cron/schedule/schedule.ts";
+import type { ScheduleDialect } from "../../../packages/sdk/cron/schedule/parse-expression.ts";
+import { parseSchedule, timesBetween } from "../../../packages/sdk/cron/schedule/parse-schedule.ts";
 
 // Examples from each service's documentation, with their scheduled times from Tuesday, December 1, 2026.
 

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
 import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client.ts";
 import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./schedulers.ts";

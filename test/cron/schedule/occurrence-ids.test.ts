@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { identifyOccurrence } from "../../../packages/sdk/cron/job/identify-occurrence.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 
 /** A cron field and the values it matches. */
 type Field = readonly [text: string, values: readonly number[]];

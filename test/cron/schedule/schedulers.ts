@@ -1,6 +1,6 @@
 import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
 import { fromCloudflare, fromVercel } from "../../../packages/sdk/cron/platforms/index.ts";
-import { MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 
 // Models of schedules and schedulers, independent of the code under test.
 

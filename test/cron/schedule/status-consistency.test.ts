@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient, startRun, throwing } from "../client.ts";
 import { sleepUntil } from "./time.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseOccurrence } from "../../../packages/sdk/cron/schedule/occurrence.ts";
-import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
+import { parseSchedule } from "../../../packages/sdk/cron/schedule/parse-schedule.ts";
 
 const occurrence = (given: string) => parseOccurrence(given, Number.POSITIVE_INFINITY);
 

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 
 // For tests under virtual time.
 

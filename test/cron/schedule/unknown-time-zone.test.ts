@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
-import { MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
 // Calls without a time zone log a warning.

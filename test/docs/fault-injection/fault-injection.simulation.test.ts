@@ -1,6 +1,6 @@
 import { format } from "node:util";
 import { afterEach, describe, expect, it, onTestFailed, vi } from "vitest";
-import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { listPages } from "../../support/pagination.ts";
 import { Caller, SECRET, scheduledAt } from "./callers.ts";

@@ -1,5 +1,5 @@
 import { expect, vi } from "vitest";
-import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { Caller } from "./callers.ts";
 import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./provider.ts";
 import { sourcesAt } from "./sources.ts";

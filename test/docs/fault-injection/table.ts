@@ -1,4 +1,4 @@
-import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import {
   type Call,

@@ -67,7 +67,8 @@ it("pnpm test fails while a Lua script is broken, and passes once the script is 
 });
 
 it("Vitest uses the current Lua sources when started from a package directory", async () => {
-  const test = () => pnpm("--dir=packages/service", "exec", "vitest", "run", "locks/break.test", "--bail=1");
+  const test = () =>
+    pnpm("--dir=packages/service", "exec", "vitest", "run", "locks/force-release.test", "--bail=1");
   {
     await using _ = await breakScript("acquire");
     await expect(test()).rejects.toThrow(/Tests +\d+ failed/);
@@ -77,7 +78,7 @@ it("Vitest uses the current Lua sources when started from a package directory", 
 
 it("Vitest fails with an out-of-date Lua error when started from a package's subdirectory", async () => {
   await using _ = await breakScript("acquire");
-  const command = `cd packages/service/server && ${PNPM.join(" ")} vitest run locks/break.test.ts`;
+  const command = `cd packages/service/server && ${PNPM.join(" ")} vitest run locks/force-release.test.ts`;
   await expect(clone.run("sh", "-c", command)).rejects.toThrow("the Lua scripts may be out of date");
 });
 
@@ -115,7 +116,7 @@ it("Vitest watch mode reruns a test when its Lua script changes, and fails if th
   for (const [spoil, failure] of [
     [() => breakScript("latch"), /Tests +\d+ failed/],
     [() => breakScript("latch", TYPO), /could not be prepared.*latch\.lua/],
-    [() => remove("packages/sdk/core/lua/lib/clock.lua"), /could not be prepared.*clock/],
+    [() => remove("packages/sdk/core/lua/lib/server-clock.lua"), /could not be prepared.*clock/],
   ] as const) {
     {
       await using _ = await spoil();
@@ -193,7 +194,7 @@ it("pnpm dev starts the lock service with a local database, and keeps locks acro
     expect(await (await fetch(url)).text()).toContain("assets/dashboard-");
 
     const soon = (check: () => Promise<unknown>) => vi.waitFor(check, { timeout: 60_000, interval: 500 });
-    await using _ = await change("packages/service/server/problem.ts", (code) =>
+    await using _ = await change("packages/service/server/problem-response.ts", (code) =>
       code.replace("Send the header", "Changed:"),
     );
     await soon(async () => expect(await (await fetch(`${url}/v1/me`)).text()).toContain("Changed"));

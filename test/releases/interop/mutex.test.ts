@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createRandom } from "../../../packages/dev/testing/random.ts";
+import { createRandom } from "../../../packages/dev/testing/seeded-random.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { eventually, untilWaiting } from "../../core/waiting/support.ts";
 import { type AcquireStrategy, LOCK_CAPACITY, runContention } from "../../support/contention.ts";

@@ -1,7 +1,7 @@
 import type { Hono } from "hono";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Client } from "../../../packages/sdk/client/index.ts";
-import { inspectKey } from "../../../packages/sdk/once/admin.ts";
+import { inspectKey } from "../../../packages/sdk/once/admin-key-actions.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { eventually } from "../../core/waiting/support.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";

@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { wakeUpsCheck } from "../../../packages/cli/doctor/checks/wake-ups.ts";
-import type { DoctorDatabase } from "../../../packages/cli/doctor/database.ts";
-import type { Check } from "../../../packages/cli/doctor/finding.ts";
+import { wakeUpsCheck } from "../../../packages/cli/doctor/checks/waiter-notifications.ts";
+import type { Check } from "../../../packages/cli/doctor/checks-and-findings.ts";
+import type { DoctorDatabase } from "../../../packages/cli/doctor/database-client.ts";
 import { runChecks } from "../../../packages/cli/doctor/run-checks.ts";
-import { tcpStore } from "../../../packages/cli/tcp-store.ts";
+import { tcpStore } from "../../../packages/cli/redis-tcp-store.ts";
 
 // Prints how each CLI timeout stops a hung operation during garbage collection. Requires `--expose-gc`.
 

@@ -2,8 +2,8 @@ import type { Hono } from "hono";
 import { onTestFinished } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/index.ts";
-import type { Alert } from "../../../packages/service/server/alerts/alert.ts";
-import { checkAlerts } from "../../../packages/service/server/alerts/check.ts";
+import type { Alert } from "../../../packages/service/server/alerts/create-alert.ts";
+import { checkAlerts } from "../../../packages/service/server/alerts/run-checks.ts";
 import {
   type LockServiceOptions,
   lockService,

@@ -6,7 +6,7 @@ import type {
   LockPageBody,
   LockRow,
   StuckBody,
-} from "../../../packages/service/protocol/types.ts";
+} from "../../../packages/service/protocol/request-response-types.ts";
 
 // An overnight incident: a lock with 246 waiters (60 dead), and jobs that failed hours ago. A real service would take
 // hours to reach this state, so its responses are mocked. Everything else is real.

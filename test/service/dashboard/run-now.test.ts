@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createCron, type RunRecord } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { listRunInstructions } from "../../../packages/service/dashboard/site/state/run-instructions.ts";
+import { listRunInstructions } from "../../../packages/service/dashboard/site/state/manual-run-instructions.ts";
 import { setupCli } from "../../cli/cli.ts";
 import { throwing } from "../../cron/client.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";

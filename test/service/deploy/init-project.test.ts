@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { planWorkerProject } from "../../../packages/cli/worker-project.ts";
+import { planWorkerProject } from "../../../packages/cli/scaffold-worker-project.ts";
 import { installPackage } from "../../support/install-package.ts";
 import { ROOT } from "../../tooling/start-run.ts";
 

@@ -6,11 +6,11 @@ import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
+import type { DurableObjectStub } from "../../../packages/sdk/stores/durable-object/cloudflare-types.ts";
 import {
   durableObjectStore,
   type HoldfastBinding,
 } from "../../../packages/sdk/stores/durable-object/index.ts";
-import type { DurableObjectStub } from "../../../packages/sdk/stores/durable-object/platform.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { callObject, forwardingBinding } from "./support/binding.ts";

@@ -4,15 +4,18 @@ import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
-import { decodeTaggedJson, encodeTaggedJson } from "../../../packages/sdk/stores/durable-object/json.ts";
+import { recordAddressOf } from "../../../packages/sdk/stores/durable-object/storage/record-row-ids.ts";
+import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/sql-queries.ts";
+import {
+  decodeTaggedJson,
+  encodeTaggedJson,
+} from "../../../packages/sdk/stores/durable-object/tagged-json.ts";
 import {
   OBJECT_URL,
   PROTOCOL_VERSION,
   VERSION_HEADER,
-} from "../../../packages/sdk/stores/durable-object/protocol.ts";
-import { recordAddressOf } from "../../../packages/sdk/stores/durable-object/storage/addresses.ts";
-import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/storage/rows.ts";
-import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
+} from "../../../packages/sdk/stores/durable-object/wire-protocol.ts";
+import { COMMANDS } from "../../../packages/sdk/stores/memory/command-registry.ts";
 import { callObject } from "./support/binding.ts";
 import { objectControls, objectStore, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
@@ -181,7 +184,7 @@ describe("data larger than one SQLite row", { timeout: 180_000 }, () => {
   });
 });
 
-it("encode and decode preserve Maps, Infinity, undefined, and objects that resemble type tags", () => {
+it("tagged JSON preserves Maps, Infinity, undefined, and objects that resemble type tags", () => {
   const value = [
     new Map([["a", Number.POSITIVE_INFINITY]]),
     undefined,

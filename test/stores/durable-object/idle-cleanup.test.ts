@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/attempt-types.ts";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
-import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/target.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { objectControls, objectStore, START_MS, WAIT_OPTIONS } from "./support/object.ts";

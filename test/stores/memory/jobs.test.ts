@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { makeKillable } from "../../../packages/dev/testing/contract/clients.ts";
+import { makeKillable } from "../../../packages/dev/testing/contract/client-fixtures.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { makeKillable } from "../../../packages/dev/testing/contract/clients.ts";
+import { makeKillable } from "../../../packages/dev/testing/contract/client-fixtures.ts";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { Redlock } from "../../../packages/sdk/compat/redlock/index.ts";
 import { Redlock as Redlock4 } from "../../../packages/sdk/compat/redlock-4/index.ts";

@@ -2,7 +2,7 @@ import { text } from "node:stream/consumers";
 import { Redis } from "@upstash/redis";
 import { Redis as OldestRedis } from "upstash-redis-oldest";
 import { describe, expect, test, vi } from "vitest";
-import { createScript } from "../../../packages/dev/testing/contract/clients.ts";
+import { createScript } from "../../../packages/dev/testing/contract/client-fixtures.ts";
 import { OutageError } from "../../../packages/sdk/core/errors.ts";
 import { createLocks, type LockEvent, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { NoStreamsError } from "../../../packages/sdk/core/store/subscribe.ts";

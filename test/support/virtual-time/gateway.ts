@@ -1,10 +1,13 @@
-import { FaultRegistry, type FaultRequest } from "../../../packages/dev/gateway/execution/faults.ts";
+import { FaultRegistry, type FaultRequest } from "../../../packages/dev/gateway/execution/fault-registry.ts";
 import { runWithFaults } from "../../../packages/dev/gateway/execution/inject-fault.ts";
 import type { Gateway } from "../../../packages/dev/gateway/index.ts";
+import { type BufferedRequest, readRequest } from "../../../packages/dev/testing/buffer-fetch-request.ts";
 import { fetchFaultTransport } from "../../../packages/dev/testing/fetch-faults.ts";
-import { type BufferedRequest, readRequest } from "../../../packages/dev/testing/fetch-request.ts";
-import { type SimulatedServer, startServer } from "../../../packages/dev/testing/simulation/server.ts";
-import { openEventStream } from "../../../packages/dev/testing/simulation/streams.ts";
+import { openEventStream } from "../../../packages/dev/testing/simulation/event-streams.ts";
+import {
+  type SimulatedServer,
+  startServer,
+} from "../../../packages/dev/testing/simulation/simulated-redis.ts";
 import { platformTime, startVirtualTime } from "./time.ts";
 
 /** The parts of a gateway that lock tests use. */

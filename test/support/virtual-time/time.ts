@@ -1,6 +1,6 @@
 import { vi } from "vitest";
 import { createRandom, type VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
-import { EPOCH_MS } from "../../../packages/dev/testing/simulation/server.ts";
+import { EPOCH_MS } from "../../../packages/dev/testing/simulation/simulated-redis.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 
 /** An arbitrary date that no test expects to be in the past. */

@@ -1,9 +1,9 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import { UseLockStore } from "../../../packages/sdk/client/react/lock-store.ts";
+import { UseLockStore } from "../../../packages/sdk/client/react/use-lock-store.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/validate.ts";
+import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { ISSUER, signToken } from "../../../test/client/tokens.ts";
 import { scaleUsage, sleep, type Usage, withMeter } from "./meter.ts";

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { markdownTable } from "../../support/markdown.ts";
 import { MONTH_MS } from "../monthly-cost.ts";
 import { FREE_COMMANDS, upstashPrice } from "../prices.ts";

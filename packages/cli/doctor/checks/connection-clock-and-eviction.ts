@@ -1,5 +1,4 @@
-import { proxyHint } from "../../proxy.ts";
-import { type CommandReply, NoResponseError, readInfo } from "../database.ts";
+import { proxyHint } from "../../http-proxy.ts";
 import {
   type Check,
   classifyRejection,
@@ -7,7 +6,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { type CommandReply, NoResponseError, readInfo } from "../database-client.ts";
 
 const ROUND_TRIP_SAMPLES = 4;
 /**

@@ -2,7 +2,13 @@ import { HoldfastError, type Store } from "@holdfast/sdk";
 import { createCron } from "@holdfast/sdk/cron";
 import { isFirst } from "@holdfast/sdk/first";
 import { createOnce } from "@holdfast/sdk/once";
-import { type Check, type CheckContext, type Finding, problemFinding, successFinding } from "../finding.ts";
+import {
+  type Check,
+  type CheckContext,
+  type Finding,
+  problemFinding,
+  successFinding,
+} from "../checks-and-findings.ts";
 
 /** Short, so that the keys expire soon if they cannot be deleted. */
 const SHORT_TTL_OPTIONS = { keepForMs: 60_000, lockAtMostForMs: 10_000 };

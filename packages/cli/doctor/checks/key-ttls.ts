@@ -1,4 +1,3 @@
-import { evalScript } from "../database.ts";
 import {
   type Check,
   type CheckContext,
@@ -6,7 +5,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { evalScript } from "../database-client.ts";
 
 interface DumpPayload {
   readonly what: string;

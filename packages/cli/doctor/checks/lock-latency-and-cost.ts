@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createLocks } from "@holdfast/sdk";
 import { KEY_LOCKING, type Reply, type Script, type Store } from "@holdfast/sdk/store";
-import { type Check, type CheckContext, successFinding } from "../finding.ts";
+import { type Check, type CheckContext, successFinding } from "../checks-and-findings.ts";
 
 const MAX_HANDOVER_ROUNDS = 3;
 /** No new round starts after this much time, so a distant database may be measured only once. */

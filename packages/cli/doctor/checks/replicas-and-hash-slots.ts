@@ -1,4 +1,3 @@
-import { type CommandReply, evalScript, readInfo } from "../database.ts";
 import {
   type Check,
   type CheckContext,
@@ -6,7 +5,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { type CommandReply, evalScript, readInfo } from "../database-client.ts";
 
 /**
  * The replica count to pass to WAIT. No server has this many replicas, so WAIT runs for its full timeout and counts

@@ -1,6 +1,5 @@
 import { KEY_LOCKING_UNSUPPORTED_ERROR } from "@holdfast/sdk/internal";
 import { KEY_LOCKING } from "@holdfast/sdk/store";
-import { evalScript, readResult } from "../database.ts";
 import {
   type Check,
   classifyRejection,
@@ -9,7 +8,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { evalScript, readResult } from "../database-client.ts";
 
 /**
  * Calls each command that the lock scripts use, the same way they do. Skips the hash and sorted set commands if DEL and

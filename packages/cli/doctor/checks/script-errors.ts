@@ -1,5 +1,5 @@
-import { evalScript, readResult } from "../database.ts";
-import { type Check, problemFinding, successFinding } from "../finding.ts";
+import { type Check, problemFinding, successFinding } from "../checks-and-findings.ts";
+import { evalScript, readResult } from "../database-client.ts";
 
 /** Runs a failing command that writes nothing. Returns "error" for a standard Redis error, or else the reply's type. */
 const FAILING_COMMAND_SCRIPT = `

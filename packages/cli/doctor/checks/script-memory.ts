@@ -1,5 +1,5 @@
-import { evalScript } from "../database.ts";
-import { type Check, problemFinding, rejectionFinding, successFinding } from "../finding.ts";
+import { type Check, problemFinding, rejectionFinding, successFinding } from "../checks-and-findings.ts";
+import { evalScript } from "../database-client.ts";
 
 /** Allocates and retains ARGV[1] distinct 1 kB strings. */
 const ALLOCATE_SCRIPT = `

@@ -1,6 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
 import { sleep } from "@holdfast/sdk/internal";
-import { evalScript, NoResponseError, readInfo } from "../database.ts";
 import {
   type Check,
   type CheckContext,
@@ -9,7 +8,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { evalScript, NoResponseError, readInfo } from "../database-client.ts";
 
 /** Request sizes to try, in bytes. The second exceeds the largest lock request (100 renewals or locks). */
 const REQUEST_SIZES = [64_000, 1_000_000];

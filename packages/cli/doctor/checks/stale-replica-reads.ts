@@ -1,4 +1,4 @@
-import { type Check, successFinding } from "../finding.ts";
+import { type Check, successFinding } from "../checks-and-findings.ts";
 
 /**
  * Locks are safe with replicas, but the application's own reads under a lock may be stale. This check can't see the

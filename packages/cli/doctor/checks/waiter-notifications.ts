@@ -1,5 +1,4 @@
-import { abortAfter } from "../../background.ts";
-import { evalScript, readResult } from "../database.ts";
+import { abortAfter } from "../../background-work.ts";
 import {
   type Check,
   type CheckContext,
@@ -7,7 +6,8 @@ import {
   problemFinding,
   rejectionFinding,
   successFinding,
-} from "../finding.ts";
+} from "../checks-and-findings.ts";
+import { evalScript, readResult } from "../database-client.ts";
 import { rejectOnAbort } from "../run-checks.ts";
 
 /** Publishes from a script, as a release does. Returns the subscriber count. */

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { openStream, TEST_TOKEN } from "../test-client.ts";
-import { ADMIN_TOKEN, describeEachEngine } from "./engines.ts";
+import { ADMIN_TOKEN, describeEachEngine } from "./describe-each-engine.ts";
 
 const SET = ["SET", "key", "value"];
 

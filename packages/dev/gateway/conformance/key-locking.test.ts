@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { describeEachEngine } from "./engines.ts";
+import { describeEachEngine } from "./describe-each-engine.ts";
 
 const flagged = (body: string): string => `#!lua flags=allow-key-locking\n${body}`;
 const sha1 = (text: string): string => createHash("sha1").update(text).digest("hex");

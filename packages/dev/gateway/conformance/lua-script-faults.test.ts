@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
 import type { Fault } from "../index.ts";
-import { describeEachEngine } from "./engines.ts";
+import { describeEachEngine } from "./describe-each-engine.ts";
 
 const TIMED_OUT = "ERR Error running script: execution timed out";
 const REFUSED = "ERR The user executing the script can't publish to the channel mentioned in the command";

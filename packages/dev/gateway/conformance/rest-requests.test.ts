@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { type RequestOptions, TEST_TOKEN } from "../test-client.ts";
-import { describeEachEngine } from "./engines.ts";
+import { describeEachEngine } from "./describe-each-engine.ts";
 
 const hex = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString("hex");
 const SET = ["SET", "key", "value"];

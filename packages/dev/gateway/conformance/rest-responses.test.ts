@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { TestResponse } from "../test-client.ts";
-import { describeEachEngine } from "./engines.ts";
+import { describeEachEngine } from "./describe-each-engine.ts";
 
 const BASE64 = { "Upstash-Encoding": "base64" };
 const NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";

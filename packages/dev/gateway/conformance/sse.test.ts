@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { openStream } from "../test-client.ts";
-import { describeEachEngine } from "./engines.ts";
+import { describeEachEngine } from "./describe-each-engine.ts";
 
 describeEachEngine("a gateway event stream", (server) => {
   const publish = (channel: string, message: string): Promise<unknown> =>

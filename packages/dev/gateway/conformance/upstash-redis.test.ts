@@ -1,6 +1,6 @@
 import type { Redis } from "@upstash/redis";
 import { afterEach, describe, expect, it } from "vitest";
-import { describeEachEngine, redisClient } from "./engines.ts";
+import { describeEachEngine, redisClient } from "./describe-each-engine.ts";
 
 /** All client settings that affect sending commands and decoding responses. */
 const settings = [true, false].flatMap((enableAutoPipelining) =>

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import { openStream } from "../test-client.ts";
-import { describeEachEngine, redisClient } from "./engines.ts";
+import { describeEachEngine, redisClient } from "./describe-each-engine.ts";
 
 const SCRIPT = "redis.call('TIME') redis.call('GET', KEYS[1]) return redis.call('SET', KEYS[1], ARGV[1])";
 

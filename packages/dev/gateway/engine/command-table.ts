@@ -1,6 +1,6 @@
+import type { Reply } from "../encode-reply.ts";
 import type { TokenAccess } from "../options.ts";
-import type { Reply } from "../reply.ts";
-import type { CommandArgument } from "./connection.ts";
+import type { CommandArgument } from "./redis-connection.ts";
 
 export interface CommandInfo {
   name: string;
@@ -28,7 +28,7 @@ const toFieldMap = (reply: Reply | undefined): Map<string, Reply> => {
 };
 
 /**
- * Encodes a key specification as seven comma-separated values, which the Lua function `undeclared` in `script-prologue.ts`
+ * Encodes a key specification as seven comma-separated values, which the Lua function `undeclared` in `key-check-prologue.ts`
  * reads. The first three say where the keys start: at an index or after a keyword. The other four say which arguments
  * are keys: a range, or a count given in an argument. Returns an empty array for other kinds of specifications.
  */

@@ -1,5 +1,5 @@
-import { Connection, EngineUnavailableError } from "./connection.ts";
-import { type LocalServer, startLocalServer } from "./local-server.ts";
+import { Connection, EngineUnavailableError } from "./redis-connection.ts";
+import { type LocalServer, startLocalServer } from "./start-local-server.ts";
 
 /** A database server owned by the gateway. If it exits, the next request starts an empty one. */
 export class EmbeddedValkey {

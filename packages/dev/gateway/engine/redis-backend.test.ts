@@ -4,7 +4,7 @@ import { connect } from "node:net";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../testing/node/index.ts";
-import { ENGINES } from "../conformance/engines.ts";
+import { ENGINES } from "../conformance/describe-each-engine.ts";
 import { type GatewayOptions, startGateway } from "../index.ts";
 import { isProcessAlive, startTestGateway, type TestGateway, waitUntilBusy } from "../test-client.ts";
 

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Reply } from "../encode-reply.ts";
 import type { GatewayOptions } from "../options.ts";
-import type { Reply } from "../reply.ts";
+import { EmbeddedValkey } from "./embedded-server.ts";
 import {
   type CommandArgument,
   type CommandRunner,
@@ -8,8 +9,7 @@ import {
   type ConnectionOptions,
   EngineUnavailableError,
   handshakeCommands,
-} from "./connection.ts";
-import { EmbeddedValkey } from "./embedded.ts";
+} from "./redis-connection.ts";
 
 /** Maximum idle connections kept for requests that need a dedicated one. */
 const MAX_IDLE_CONNECTIONS = 4;

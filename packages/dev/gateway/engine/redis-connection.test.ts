@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { afterEach, expect, test } from "vitest";
-import type { Reply } from "../reply.ts";
-import { Connection, EngineUnavailableError } from "./connection.ts";
-import { ErrorReply, ReplyReader } from "./resp.ts";
+import type { Reply } from "../encode-reply.ts";
+import { Connection, EngineUnavailableError } from "./redis-connection.ts";
+import { ErrorReply, ReplyReader } from "./resp-protocol.ts";
 
 const closing: (() => void)[] = [];
 afterEach(() => {

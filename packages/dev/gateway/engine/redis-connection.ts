@@ -1,7 +1,7 @@
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
-import type { Reply } from "../reply.ts";
-import { type CommandArgument, ErrorReply, encodeCommands, ReplyReader } from "./resp.ts";
+import type { Reply } from "../encode-reply.ts";
+import { type CommandArgument, ErrorReply, encodeCommands, ReplyReader } from "./resp-protocol.ts";
 
 export { type CommandArgument, ErrorReply };
 

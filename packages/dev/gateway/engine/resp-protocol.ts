@@ -1,4 +1,4 @@
-import type { Reply } from "../reply.ts";
+import type { Reply } from "../encode-reply.ts";
 
 /** A command name or argument. Strings are sent as UTF-8, and buffers unchanged. */
 export type CommandArgument = string | Buffer;

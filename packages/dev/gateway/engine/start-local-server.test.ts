@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { redisServerPath } from "../../testing/node/index.ts";
 import { startGateway } from "../gateway.ts";
-import { Connection } from "./connection.ts";
-import { startLocalServer } from "./local-server.ts";
+import { Connection } from "./redis-connection.ts";
+import { startLocalServer } from "./start-local-server.ts";
 
 let folder = "";
 beforeEach(() => {

@@ -1,10 +1,10 @@
-import { type Command, type CommandTable, findRejection, readCommandTable } from "../engine/commands.ts";
-import type { CommandRunner } from "../engine/connection.ts";
-import type { CommandEngine } from "../engine/engine.ts";
+import type { Reply } from "../encode-reply.ts";
+import { type Command, type CommandTable, findRejection, readCommandTable } from "../engine/command-table.ts";
+import type { CommandEngine } from "../engine/redis-backend.ts";
+import type { CommandRunner } from "../engine/redis-connection.ts";
 import type { TokenAccess } from "../options.ts";
-import type { Reply } from "../reply.ts";
+import { KeyLocking, type KeyLockingOptions, type PreparedCommand } from "../scripts/emulate-key-locking.ts";
 import { type FindScriptFault, ScriptFaultInjector } from "../scripts/fault-injector.ts";
-import { KeyLocking, type KeyLockingOptions, type PreparedCommand } from "../scripts/key-locking.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
 const NO_SCRIPT_ERROR = new Error("NOSCRIPT No matching script. Please use EVAL.");

@@ -1,5 +1,5 @@
 import type { FindScriptFault } from "../scripts/fault-injector.ts";
-import type { ScriptRun } from "../scripts/fault-wrapper.ts";
+import type { ScriptRun } from "../scripts/lua-fault-wrapper.ts";
 
 const FAULT_ACTIONS = [
   "drop-reply",

@@ -1,4 +1,4 @@
-import type { Fault } from "./faults.ts";
+import type { Fault } from "./fault-registry.ts";
 
 /** Transport-specific operations for simulating faults. `TResponse` is the response type. */
 export interface FaultTransport<TResponse> {

@@ -1,6 +1,6 @@
-import type { CommandArgument } from "../engine/connection.ts";
-import type { Engine } from "../engine/engine.ts";
-import type { Reply } from "../reply.ts";
+import type { Reply } from "../encode-reply.ts";
+import type { Engine } from "../engine/redis-backend.ts";
+import type { CommandArgument } from "../engine/redis-connection.ts";
 
 /** Client usage since the gateway started or the meter was last reset. */
 export interface MeterReading {

@@ -1,11 +1,16 @@
 import { PassThrough } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import { ErrorReply } from "../engine/connection.ts";
-import type { FaultRequest } from "../execution/faults.ts";
+import type { GatewayResponse, Reply } from "../encode-reply.ts";
+import { ErrorReply } from "../engine/redis-connection.ts";
+import type { FaultRequest } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
-import type { GatewayResponse, Reply } from "../reply.ts";
-import { type AuthorizedContext, CORS_HEADERS, type GatewayDeps, httpFaultTransport } from "./context.ts";
 import { decodeSegment } from "./parse-request.ts";
+import {
+  type AuthorizedContext,
+  CORS_HEADERS,
+  type GatewayDeps,
+  httpFaultTransport,
+} from "./request-context-and-auth.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 const EVENT_STREAM_HEADERS = {

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { isLosslessNumber, parse } from "lossless-json";
-import { type Command, createCommand } from "../engine/commands.ts";
-import type { CommandArgument } from "../engine/connection.ts";
-import type { RequestKind } from "../reply.ts";
+import type { RequestKind } from "../encode-reply.ts";
+import { type Command, createCommand } from "../engine/command-table.ts";
+import type { CommandArgument } from "../engine/redis-connection.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 /** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */

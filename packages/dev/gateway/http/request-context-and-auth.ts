@@ -2,13 +2,13 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
-import type { Engine } from "../engine/engine.ts";
-import type { Executor } from "../execution/executor.ts";
-import type { FaultRegistry } from "../execution/faults.ts";
+import { errorBody, type GatewayResponse, JSON_HEADERS } from "../encode-reply.ts";
+import type { Engine } from "../engine/redis-backend.ts";
+import type { Executor } from "../execution/command-executor.ts";
+import type { FaultRegistry } from "../execution/fault-registry.ts";
 import type { FaultTransport } from "../execution/inject-fault.ts";
-import type { Meter } from "../execution/meter.ts";
+import type { Meter } from "../execution/usage-meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
-import { errorBody, type GatewayResponse, JSON_HEADERS } from "../reply.ts";
 import type { RequestTarget } from "./parse-request.ts";
 import { RequestProblem } from "./request-problem.ts";
 

@@ -1,10 +1,18 @@
 import { randomUUID } from "node:crypto";
 import type { RequestListener } from "node:http";
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
-import { EngineUnavailableError } from "../engine/connection.ts";
-import type { Fault } from "../execution/faults.ts";
+import {
+  buildResponse,
+  errorBody,
+  type GatewayResponse,
+  JSON_HEADERS,
+  type ReplyFormat,
+} from "../encode-reply.ts";
+import { EngineUnavailableError } from "../engine/redis-connection.ts";
+import type { Fault } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
-import { buildResponse, errorBody, type GatewayResponse, JSON_HEADERS, type ReplyFormat } from "../reply.ts";
+import { serveStream, streamCommand } from "./event-streams.ts";
+import { readBody, readCommands, readTarget } from "./parse-request.ts";
 import {
   type AuthorizedContext,
   authorize,
@@ -14,10 +22,8 @@ import {
   handlePreflight,
   httpFaultTransport,
   type RequestContext,
-} from "./context.ts";
-import { readBody, readCommands, readTarget } from "./parse-request.ts";
+} from "./request-context-and-auth.ts";
 import { RequestProblem } from "./request-problem.ts";
-import { serveStream, streamCommand } from "./streams.ts";
 
 const errorResponse = (error: unknown): GatewayResponse => {
   let [status, text] = [500, "ERR internal gateway error"];

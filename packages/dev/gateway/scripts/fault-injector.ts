@@ -1,8 +1,13 @@
-import type { Command } from "../engine/commands.ts";
-import type { CommandArgument, CommandRunner } from "../engine/connection.ts";
-import type { CommandEngine } from "../engine/engine.ts";
-import { readOutcome, type ScriptFaultOptions, type ScriptOutcome, wrapWithFaults } from "./fault-wrapper.ts";
-import { type PreparedCommand, setInLruCache, sha1 } from "./key-locking.ts";
+import type { Command } from "../engine/command-table.ts";
+import type { CommandEngine } from "../engine/redis-backend.ts";
+import type { CommandArgument, CommandRunner } from "../engine/redis-connection.ts";
+import { type PreparedCommand, setInLruCache, sha1 } from "./emulate-key-locking.ts";
+import {
+  readOutcome,
+  type ScriptFaultOptions,
+  type ScriptOutcome,
+  wrapWithFaults,
+} from "./lua-fault-wrapper.ts";
 
 interface ScriptFault extends ScriptFaultOptions {
   /** Receives the outcome, or `undefined` if the script didn't run (for example, its digest is unknown). */

@@ -1,5 +1,5 @@
-import type { CommandTable } from "../engine/commands.ts";
-import type { CommandArgument } from "../engine/connection.ts";
+import type { CommandTable } from "../engine/command-table.ts";
+import type { CommandArgument } from "../engine/redis-connection.ts";
 
 /** Collapses comment-free Lua onto one line, so the script that follows keeps its line numbers. */
 export const toOneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();

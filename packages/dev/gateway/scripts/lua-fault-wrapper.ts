@@ -1,5 +1,5 @@
-import type { CommandArgument } from "../engine/connection.ts";
-import { rewriteSource, SEALED_TABLE_LUA, toOneLine } from "./script-prologue.ts";
+import type { CommandArgument } from "../engine/redis-connection.ts";
+import { rewriteSource, SEALED_TABLE_LUA, toOneLine } from "./key-check-prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {

@@ -1,6 +1,6 @@
 import { type Clock, type Lease, systemClock } from "@holdfast/sdk";
 import { expect, it, vi } from "vitest";
-import type { ContractClients } from "./clients.ts";
+import type { ContractClients } from "./client-fixtures.ts";
 
 export function readWriteContract({ enqueue, locks, name }: ContractClients): void {
   const openLock = async (lock: string) => (await locks()).readWrite(lock);

@@ -1,6 +1,6 @@
 import type { Lease } from "@holdfast/sdk";
 import { expect, it, vi } from "vitest";
-import { type ContractClients, makeKillable } from "./clients.ts";
+import { type ContractClients, makeKillable } from "./client-fixtures.ts";
 
 export function mutexContract({ locks, name, store }: ContractClients): void {
   const setupTwoClients = async () => ({

@@ -1,6 +1,6 @@
 import type { Lease, Locks, Reply, Store } from "@holdfast/sdk";
 import { expect, it } from "vitest";
-import { type ContractClients, createScript } from "./clients.ts";
+import { type ContractClients, createScript } from "./client-fixtures.ts";
 
 function withDuplicateRequests(store: Store): Store {
   return {

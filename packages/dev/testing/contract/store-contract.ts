@@ -1,19 +1,19 @@
 import { HoldfastError } from "@holdfast/sdk";
 import { describe, expect, it } from "vitest";
-import { watchListeners } from "../watch-listeners.ts";
+import { watchListeners } from "../watch-abort-listeners.ts";
 import {
   type ContractClients,
   contractClients,
   createScript,
   namesContract,
   type StoreContract,
-} from "./clients.ts";
+} from "./client-fixtures.ts";
 import { multipleLocksContract, readWriteContract, semaphoreContract } from "./lock-kinds.ts";
 import { mutexContract } from "./mutex.ts";
 import { duplicateRequestsContract, repliesContract } from "./retries-and-replies.ts";
-import { waitingContract, wakeUpContract } from "./waiting.ts";
+import { waitingContract, wakeUpContract } from "./waiters-and-notifications.ts";
 
-export type { StoreContract } from "./clients.ts";
+export type { StoreContract } from "./client-fixtures.ts";
 
 export function locksContract(clients: ContractClients): void {
   describe("mutexes", () => mutexContract(clients));

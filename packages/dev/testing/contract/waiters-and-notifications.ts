@@ -1,6 +1,6 @@
 import type { Lease } from "@holdfast/sdk";
 import { describe, expect, it, vi } from "vitest";
-import { type ContractClients, createScript, makeKillable, withoutWakeUps } from "./clients.ts";
+import { type ContractClients, createScript, makeKillable, withoutWakeUps } from "./client-fixtures.ts";
 
 const CLAIM_MS = 500;
 

@@ -1,4 +1,4 @@
-import type { Operation } from "./events.ts";
+import type { Operation } from "./event-types.ts";
 import type { History, LockHistory } from "./history.ts";
 
 /** Checks a history for one kind of violation. Each event costs O(1) or O(log n). */

@@ -1,4 +1,4 @@
-import type { Fault } from "./events.ts";
+import type { Fault } from "./event-types.ts";
 
 interface Interval {
   readonly at: number;

@@ -1,5 +1,5 @@
-import { formatName, formatTime } from "./check.ts";
-import type { Fault, HistoryEvent, Operation, ServerState } from "./events.ts";
+import { formatName, formatTime } from "./check-types-and-reporter.ts";
+import type { Fault, HistoryEvent, Operation, ServerState } from "./event-types.ts";
 
 /** Selects the part of a history to show. */
 export interface FormatOptions {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { HistoryEvent } from "./events.ts";
+import type { HistoryEvent } from "./event-types.ts";
 import { Intervals } from "./fault-intervals.ts";
 import { formatHistory } from "./format-history.ts";
 import {

@@ -7,7 +7,7 @@ import type {
   Releasing,
   ServerState,
   Withdrawn,
-} from "./events.ts";
+} from "./event-types.ts";
 import { countWhile, FaultIndex } from "./fault-intervals.ts";
 import {
   clampWeight,
@@ -16,7 +16,7 @@ import {
   type Indexed,
   type OperationRecord,
 } from "./operation-record.ts";
-import { readServerHolds, type ServerHolds } from "./server-holds.ts";
+import { readServerHolds, type ServerHolds } from "./server-hold-periods.ts";
 
 export interface History {
   readonly events: readonly HistoryEvent[];

@@ -12,7 +12,7 @@ import type {
   Refused,
   Released,
   Releasing,
-} from "./events.ts";
+} from "./event-types.ts";
 
 type AcquireRequest = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
 

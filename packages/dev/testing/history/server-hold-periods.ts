@@ -1,4 +1,4 @@
-import type { Operation, ServerHolder, ServerState, ServerWaiter } from "./events.ts";
+import type { Operation, ServerHolder, ServerState, ServerWaiter } from "./event-types.ts";
 import { clampWeight } from "./operation-record.ts";
 
 /** A period when the server held a lock for an operation, with the same fencing token and weight. */

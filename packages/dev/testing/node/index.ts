@@ -6,6 +6,6 @@ export {
   startRedisCluster,
   startReplicatedRedis,
 } from "./cluster-and-replicas.ts";
-export { engines, type RunningEngine, realRedis, type TestEngine } from "./engines.ts";
 export { redisServerPath } from "./redis-process.ts";
 export { type RedisServer, type RedisServerOptions, startRedisServer } from "./redis-server.ts";
+export { engines, type RunningEngine, realRedis, type TestEngine } from "./redis-test-engines.ts";

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { isProcessAlive } from "../../gateway/test-client.ts";
 import { startRedisCluster, startReplicatedRedis } from "./cluster-and-replicas.ts";
-import { realRedis } from "./engines.ts";
 import { engines, type RedisServer, redisServerPath, startRedisServer } from "./index.ts";
 import { exchange } from "./redis-process.ts";
+import { realRedis } from "./redis-test-engines.ts";
 
 const servers: RedisServer[] = [];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { createRandom } from "../random.ts";
-import { createMachine, type Machine } from "./machine.ts";
+import { createRandom } from "../seeded-random.ts";
+import { createMachine, type Machine } from "./client-machine.ts";
 import { createVirtualTime } from "./virtual-time.ts";
 
 function machine(seed = 1) {

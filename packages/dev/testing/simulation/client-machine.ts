@@ -1,6 +1,6 @@
 import type { Clock } from "@holdfast/sdk";
-import type { Random } from "../random.ts";
-import type { Planned } from "../timeline.ts";
+import type { Random } from "../seeded-random.ts";
+import type { Planned } from "../timed-event-queue.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 /** Maximum rate difference between any two real clocks, as assumed by guarantee P1. */

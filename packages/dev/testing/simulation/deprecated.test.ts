@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type BufferedRequest, readRequest } from "../fetch-request.ts";
+import { type BufferedRequest, readRequest } from "../buffer-fetch-request.ts";
 import { startSimulation } from "./simulation.ts";
 
 const request = (...command: string[]) =>

@@ -1,12 +1,12 @@
-import type { CommandTable } from "../../gateway/engine/commands.ts";
-import type { CommandArgument } from "../../gateway/engine/connection.ts";
+import { buildResponse, errorBody, type Reply } from "../../gateway/encode-reply.ts";
+import type { CommandTable } from "../../gateway/engine/command-table.ts";
+import type { CommandArgument } from "../../gateway/engine/redis-connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { buildResponse, errorBody, type Reply } from "../../gateway/reply.ts";
+import { KeyLocking, sha1 } from "../../gateway/scripts/emulate-key-locking.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
-import { readOutcome, wrapWithFaults } from "../../gateway/scripts/fault-wrapper.ts";
-import { KeyLocking, sha1 } from "../../gateway/scripts/key-locking.ts";
-import type { BufferedRequest } from "../fetch-request.ts";
+import { readOutcome, wrapWithFaults } from "../../gateway/scripts/lua-fault-wrapper.ts";
+import type { BufferedRequest } from "../buffer-fetch-request.ts";
 
 interface HttpResponse {
   readonly status: number;

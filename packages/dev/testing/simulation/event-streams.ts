@@ -1,7 +1,7 @@
-import type { Random } from "../random.ts";
+import type { Random } from "../seeded-random.ts";
+import type { Machine } from "./client-machine.ts";
 import type { FaultInjector } from "./faults.ts";
-import type { Machine } from "./machine.ts";
-import type { SimulatedServer } from "./server.ts";
+import type { SimulatedServer } from "./simulated-redis.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export interface NetworkContext {

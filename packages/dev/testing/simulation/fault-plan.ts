@@ -1,8 +1,8 @@
-import type { Random } from "../random.ts";
+import type { Random } from "../seeded-random.ts";
+import type { Machine } from "./client-machine.ts";
 import { DISASTERS, type Disaster, type FaultInjector, type FaultKind } from "./faults.ts";
-import type { Machine } from "./machine.ts";
 import type { Network } from "./network.ts";
-import type { SimulatedServer } from "./server.ts";
+import type { SimulatedServer } from "./simulated-redis.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export interface FaultPlanContext {

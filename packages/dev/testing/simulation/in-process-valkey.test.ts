@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { bootValkey } from "./valkey.ts";
+import { bootValkey } from "./in-process-valkey.ts";
 
 it("renewRunId() changes the simulated Valkey's run ID and keeps its data", async () => {
   const valkey = await bootValkey(() => 1_700_000_000_000.25);

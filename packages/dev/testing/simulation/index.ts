@@ -1,5 +1,6 @@
-export { createRandom, type Random } from "../random.ts";
-export type { Planned } from "../timeline.ts";
+export { createRandom, type Random } from "../seeded-random.ts";
+export type { Planned } from "../timed-event-queue.ts";
+export type { Machine } from "./client-machine.ts";
 export {
   DISASTERS,
   type Disaster,
@@ -13,8 +14,8 @@ export {
   SCRIPT_FAULTS,
   type ScriptFault,
 } from "./faults.ts";
-export type { Machine } from "./machine.ts";
-export type { CommandListener, Look, ServerAnswer, SimulatedServer } from "./server.ts";
+export type { ServerReply } from "./in-process-valkey.ts";
+export type { CommandListener, Look, ServerAnswer, SimulatedServer } from "./simulated-redis.ts";
 export {
   type NodesOptions,
   type SimulatedClient,
@@ -22,5 +23,4 @@ export {
   type SimulationOptions,
   startSimulation,
 } from "./simulation.ts";
-export type { ServerReply } from "./valkey.ts";
 export type { VirtualTime } from "./virtual-time.ts";

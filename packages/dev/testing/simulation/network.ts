@@ -1,7 +1,7 @@
-import { type BufferedRequest, readRequest } from "../fetch-request.ts";
+import { type BufferedRequest, readRequest } from "../buffer-fetch-request.ts";
+import { createStreams, type EventStreams, type NetworkContext } from "./event-streams.ts";
 import type { NetworkFault, ScriptFault } from "./faults.ts";
-import type { ServerAnswer } from "./server.ts";
-import { createStreams, type EventStreams, type NetworkContext } from "./streams.ts";
+import type { ServerAnswer } from "./simulated-redis.ts";
 
 export interface Network {
   readonly fetch: typeof globalThis.fetch;

@@ -1,5 +1,5 @@
 import type { FaultPlanContext } from "./fault-plan.ts";
-import type { SimulatedServer } from "./server.ts";
+import type { SimulatedServer } from "./simulated-redis.ts";
 
 export interface QuorumNode {
   readonly name: string;

@@ -1,4 +1,4 @@
-import type { Random } from "../random.ts";
+import type { Random } from "../seeded-random.ts";
 import type { TargetClient } from "./fault-plan.ts";
 import type { FaultInjector, PlatformFault } from "./faults.ts";
 

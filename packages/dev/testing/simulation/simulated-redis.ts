@@ -1,12 +1,12 @@
-import type { CommandEngine } from "../../gateway/engine/engine.ts";
-import { Executor, readServerInfo } from "../../gateway/execution/executor.ts";
+import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/encode-reply.ts";
+import type { CommandEngine } from "../../gateway/engine/redis-backend.ts";
+import { Executor, readServerInfo } from "../../gateway/execution/command-executor.ts";
 import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/reply.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
-import type { BufferedRequest } from "../fetch-request.ts";
+import type { BufferedRequest } from "../buffer-fetch-request.ts";
 import { createCarryOut, type ThenableResponse } from "./deprecated.ts";
-import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";
+import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./in-process-valkey.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export const EPOCH_MS: number = Date.UTC(2026, 0, 1);

@@ -1,12 +1,12 @@
 import type { Clock } from "@holdfast/sdk";
-import { createRandom, type Random } from "../random.ts";
+import { createRandom, type Random } from "../seeded-random.ts";
+import { createMachine, MAX_DRIFT, type Machine } from "./client-machine.ts";
 import { planFaults, type TargetClient } from "./fault-plan.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
-import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
-import { createPause, type Platform } from "./platform-pause.ts";
 import { planNodeFaults, type QuorumNode } from "./quorum-fault-plan.ts";
-import { type SimulatedServer, startServer } from "./server.ts";
+import { createPause, type Platform } from "./serverless-pause-faults.ts";
+import { type SimulatedServer, startServer } from "./simulated-redis.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 
 /** Options for `startSimulation`. */

@@ -1,4 +1,4 @@
-import { createTimeline, type Timeline } from "../timeline.ts";
+import { createTimeline, type Timeline } from "../timed-event-queue.ts";
 
 /** The simulation's clock and event queue. Everything that happens is an event in this queue. */
 export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {

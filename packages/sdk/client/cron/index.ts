@@ -7,9 +7,9 @@ import type {
   FinishReply,
   Reopened,
 } from "../../cron/index.ts";
-import type { Client } from "../client.ts";
-import { clientInternals } from "../internals.ts";
-import { fitsInRequest, pagePath, pathSegment } from "../transport/requests.ts";
+import type { Client } from "../client-interface.ts";
+import { clientInternals } from "../client-internals.ts";
+import { fitsInRequest, pagePath, pathSegment } from "../transport/build-requests.ts";
 import type { ServiceResponse } from "../transport/transport.ts";
 import { beginWithFallback, finishWithFallback } from "./legacy.ts";
 

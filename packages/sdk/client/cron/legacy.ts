@@ -2,7 +2,7 @@
 
 import { hasCode } from "../../core/errors.ts";
 import type { BeginAsk, BeginReply, FinishAsk, FinishReply } from "../../cron/index.ts";
-import { TASK_LIMITS } from "../../runs/validate.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 
 /**
  * If the service rejects the request, retries without `missedAfterMs`. Dropping that field is safe because it only

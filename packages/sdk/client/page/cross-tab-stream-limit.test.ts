@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { withStreamSlot } from "./stream-slots.ts";
+import { withStreamSlot } from "./cross-tab-stream-limit.ts";
 
 // Node also has Web Locks. Each call simulates a tab; test/client/browser uses real tabs but lacks HTTP/2.
 

@@ -1,5 +1,5 @@
 import { type Clock, systemClock } from "../../core/clock.ts";
-import { pageWorker } from "./page-worker.ts";
+import { pageWorker } from "./timer-worker.ts";
 
 /** If a worker's report takes at least this long to arrive, assume that the page was blocked. */
 const BLOCKED_THRESHOLD_MS = 250;

@@ -1,8 +1,8 @@
+import { MAX_WAIT_MS } from "../../core/argument-limits.ts";
 import { type Clock, elapsedMs, instant, raceTimeout } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
-import { MAX_WAIT_MS } from "../../core/limits.ts";
-import { checkMs } from "../../core/validate.ts";
+import { checkMs } from "../../core/validate-arguments.ts";
 
 /** Options for releasing a lock when the user is idle. */
 export interface IdleOptions {

@@ -1,10 +1,10 @@
 import { instant, msUntil, sleep } from "../../core/clock.ts";
 import type { LeaseState } from "../../core/lease/lease-state.ts";
-import { extendCalls } from "../transport/requests.ts";
-import { readRemainingMs } from "../transport/responses.ts";
+import { extendCalls } from "../transport/build-requests.ts";
+import { readRemainingMs } from "../transport/parse-responses.ts";
 import type { Transport } from "../transport/transport.ts";
 import { pageClock } from "./page-clock.ts";
-import { pageWorker } from "./page-worker.ts";
+import { pageWorker } from "./timer-worker.ts";
 
 /** Interval between the page's heartbeats to the worker. */
 const HEARTBEAT_MS = 1000;

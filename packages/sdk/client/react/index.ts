@@ -1,7 +1,7 @@
 "use client";
 
 export type { LockState } from "./lock-state.ts";
-export type { LockOthers } from "./lock-store.ts";
-export { LocksProvider, type LocksProviderProps } from "./provider.ts";
+export { LocksProvider, type LocksProviderProps } from "./locks-provider.ts";
 export { type UseLock, type UseLockOptions, useLock } from "./use-lock.ts";
+export type { LockOthers } from "./use-lock-store.ts";
 export { useWatchedLocks } from "./use-watched-locks.ts";

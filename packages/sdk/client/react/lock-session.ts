@@ -1,4 +1,4 @@
-import { polyfillSignal } from "../../core/abort.ts";
+import { polyfillSignal } from "../../core/abort-signals.ts";
 import { systemClock } from "../../core/clock.ts";
 import {
   type AcquireOptions,
@@ -9,9 +9,9 @@ import {
   type Locks,
 } from "../../core/index.ts";
 import { isHeldLease } from "../../core/lease/held-lease.ts";
-import type { QueuePosition } from "../attempts.ts";
-import { clientInternals } from "../internals.ts";
-import { whenIdle } from "../page/idle.ts";
+import { clientInternals } from "../client-internals.ts";
+import type { QueuePosition } from "../open-attempt-tracker.ts";
+import { whenIdle } from "../page/user-idle-timer.ts";
 import { toHoldfastError } from "../transport/error-responses.ts";
 import type { WatchedLock } from "../watch/watched-lock.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";

@@ -1,7 +1,7 @@
+import { watcherOf } from "../watch/lock-watcher.ts";
 import { checkWatchedNames } from "../watch/watch-locks.ts";
 import type { WatchedHolder, WatchedWaiter } from "../watch/watched-lock.ts";
-import { watcherOf } from "../watch/watcher.ts";
-import { type LockRequest, LockSession } from "./lock-run.ts";
+import { type LockRequest, LockSession } from "./lock-session.ts";
 import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 
 /** Other tabs and users holding or waiting for the lock. Requires the `locks:read` scope. */

@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
+import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
-import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/limits.ts";
-import { checkIdleOptions, type IdleOptions } from "../page/idle.ts";
+import { checkIdleOptions, type IdleOptions } from "../page/user-idle-timer.ts";
 import type { LockState } from "./lock-state.ts";
-import { type LockOthers, UseLockStore } from "./lock-store.ts";
-import { useProvidedLocks } from "./provider.ts";
+import { useProvidedLocks } from "./locks-provider.ts";
+import { type LockOthers, UseLockStore } from "./use-lock-store.ts";
 
 const DEFAULT_TTL_MS = 15_000;
 

@@ -1,9 +1,9 @@
 import { useMemo, useSyncExternalStore } from "react";
 import type { Locks } from "../../core/index.ts";
+import { watcherOf } from "../watch/lock-watcher.ts";
 import { checkWatchedNames } from "../watch/watch-locks.ts";
 import { unknownLock, type WatchedLock } from "../watch/watched-lock.ts";
-import { watcherOf } from "../watch/watcher.ts";
-import { useProvidedLocks } from "./provider.ts";
+import { useProvidedLocks } from "./locks-provider.ts";
 
 /**
  * Returns each lock's holders and waiters, in the order of `names`, and re-renders on every change. It doesn't join any

@@ -1,9 +1,9 @@
-import { combineSignals } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort-signals.ts";
 import { type Clock, instant, msUntil, sleep } from "../../core/clock.ts";
 import { HoldfastError, hasCode } from "../../core/errors.ts";
 import type { AcquireOptions, Lease, Locks } from "../../core/index.ts";
-import type { QueuePosition } from "../attempts.ts";
-import { clientInternals } from "../internals.ts";
+import { clientInternals } from "../client-internals.ts";
+import type { QueuePosition } from "../open-attempt-tracker.ts";
 
 const MIN_RETRY_DELAY_MS = 250;
 const MAX_RETRY_DELAY_MS = 10_000;

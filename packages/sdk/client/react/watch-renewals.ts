@@ -1,6 +1,6 @@
 import type { HoldfastError, Lease, Locks } from "../../core/index.ts";
 import { isHeldLease } from "../../core/lease/held-lease.ts";
-import { clientInternals } from "../internals.ts";
+import { clientInternals } from "../client-internals.ts";
 import { toHoldfastError } from "../transport/error-responses.ts";
 
 /** Reports each renewal until the lease ends, passing an error on failure. */

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { systemClock } from "../../core/index.ts";
 import { createClient } from "../create-client.ts";
-import { type GetToken, tokenFromProvider } from "./tokens.ts";
+import { type GetToken, tokenFromProvider } from "./auth-tokens.ts";
 
 function wallAt(ms: number) {
   const at = { ms };

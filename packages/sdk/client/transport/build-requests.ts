@@ -1,5 +1,5 @@
+import type { AttemptTerms, Claim, Target } from "../../core/commands/attempt-types.ts";
 import type { NameQuery } from "../../core/commands/lock-commands.ts";
-import type { AttemptTerms, Claim, Target } from "../../core/commands/target.ts";
 import { invalid } from "../../core/errors.ts";
 import type {
   AcquireAllRequest,

@@ -1,6 +1,6 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
 import { describeCloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
-import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
+import { safeErrorMessage, withExplanation } from "../../core/store/redact-secrets.ts";
 import type { ProblemBody } from "./protocol-types.ts";
 
 /** An error response body (RFC 9457), possibly incomplete. */

@@ -1,11 +1,11 @@
-import type { NamePage } from "../../core/commands/lock-commands.ts";
+import { DAY_MS } from "../../core/argument-limits.ts";
 import type {
   AcquireAllReply,
   AcquireReply,
   ConvertReply,
   InspectReply,
-} from "../../core/commands/replies.ts";
-import { DAY_MS } from "../../core/limits.ts";
+} from "../../core/commands/decode-replies.ts";
+import type { NamePage } from "../../core/commands/lock-commands.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./protocol-types.ts";
 import type { ServiceResponse } from "./transport.ts";
 

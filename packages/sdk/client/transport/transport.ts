@@ -11,8 +11,9 @@ import {
   type TryOutcome,
   withRetries,
 } from "../../core/store/index.ts";
-import { withExplanation } from "../../core/store/redact.ts";
+import { withExplanation } from "../../core/store/redact-secrets.ts";
 import type { RunOptions } from "../../core/store/store.ts";
+import type { TokenSource } from "./auth-tokens.ts";
 import {
   explanationOf,
   isFromProxy,
@@ -22,7 +23,6 @@ import {
   problemError,
   serviceTitleSuffix,
 } from "./error-responses.ts";
-import type { TokenSource } from "./tokens.ts";
 
 export interface ServiceCall {
   readonly method?: "GET" | "DELETE";

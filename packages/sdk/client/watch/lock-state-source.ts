@@ -1,7 +1,7 @@
 import { systemClock } from "../../core/clock.ts";
 import type { Clock, Locks } from "../../core/index.ts";
-import { clientInternals } from "../internals.ts";
-import { nameBatches } from "../transport/requests.ts";
+import { clientInternals } from "../client-internals.ts";
+import { nameBatches } from "../transport/build-requests.ts";
 import { parseJson, type ServiceResponse } from "../transport/transport.ts";
 import { isWireLockState, type WireLockState } from "./watched-lock.ts";
 

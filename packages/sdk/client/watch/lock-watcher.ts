@@ -1,10 +1,10 @@
-import { polyfillSignal } from "../../core/abort.ts";
+import { polyfillSignal } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
 import { mayBeTemporary } from "../../core/store/retry.ts";
 import { toHoldfastError } from "../transport/error-responses.ts";
-import { createLockStateSource, type LockStateSource } from "./source.ts";
+import { createLockStateSource, type LockStateSource } from "./lock-state-source.ts";
 import { toWatchedLock, unknownLock, type WatchedLock, type WireLockState } from "./watched-lock.ts";
 
 /** Debounce delay, so components that mount together or scroll into view share one new stream. */

@@ -1,9 +1,9 @@
 import { invalid } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
-import { checkName } from "../../core/names.ts";
-import { pathSegment } from "../transport/requests.ts";
+import { checkName } from "../../core/lock-names-and-keys.ts";
+import { pathSegment } from "../transport/build-requests.ts";
+import { watcherOf } from "./lock-watcher.ts";
 import { unknownLock, type WatchedLock } from "./watched-lock.ts";
-import { watcherOf } from "./watcher.ts";
 
 /**
  * Watches the holders and waiters of the given locks without joining a queue. A client's watches and waits share one

@@ -1,5 +1,5 @@
 import { type ErrorCode, HoldfastError, hasCode } from "../../core/errors.ts";
-import { ErrorEmitter } from "../redlock/emitter.ts";
+import { ErrorEmitter } from "../redlock/error-emitter.ts";
 import {
   type Client,
   type ExecutionError,

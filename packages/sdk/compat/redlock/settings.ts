@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
-import { checkKnown } from "../../core/validate.ts";
-import { checkAtLeast, checkDelay, totalRetryMs } from "../arguments.ts";
+import { checkKnown } from "../../core/validate-arguments.ts";
+import { checkAtLeast, checkDelay, totalRetryMs } from "../normalize-arguments.ts";
 
 /** Redlock settings, with the original's defaults. */
 export interface Settings {

@@ -1,14 +1,14 @@
+import { DAY_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { hasCode, invalid } from "../../core/errors.ts";
 import { createMutexesFor, type Mutexes } from "../../core/kinds/mutexes.ts";
 import type { Lease } from "../../core/lease/lease.ts";
-import { DAY_MS, MIN_TTL_MS } from "../../core/limits.ts";
-import { checkName } from "../../core/names.ts";
-import { checkKnown, checkMs } from "../../core/validate.ts";
-import { checkAtLeast, checkDelay, toLockName, totalRetryMs } from "../arguments.ts";
-import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
+import { checkName } from "../../core/lock-names-and-keys.ts";
+import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
+import { checkAtLeast, checkDelay, toLockName, totalRetryMs } from "../normalize-arguments.ts";
+import { type LockSource, resolveLocks, tryThenWait } from "../resolve-and-acquire.ts";
 
-export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
+export type { LockSource, RestEndpoint, UpstashRedisClient } from "../resolve-and-acquire.ts";
 
 /** How long a `Lock` waits, expressed as `@upstash/lock` retry settings. */
 export interface RetryConfig {

@@ -1,5 +1,5 @@
 import { backgroundTimer, systemClock } from "../clock.ts";
-import type { ChunkQueue } from "./chunk-queue.ts";
+import type { ChunkQueue } from "./body-chunk-queue.ts";
 
 // Reading ahead of a body's reader lets the source finish, which releases its lock. All bodies in the process share one
 // memory budget for this, because a Worker has 128 MB for all of its requests. A body that doesn't fit waits, so it

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { ChunkQueue, chunkBytes } from "./chunk-queue.ts";
+import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
 
 /** A run of equal chunks to push, then a number of chunks to take. */
 const steps = fc.array(

@@ -1,7 +1,7 @@
-import { abortWith, combineSignals, onAbort, polyfillSignal } from "../abort.ts";
+import { abortWith, combineSignals, onAbort, polyfillSignal } from "../abort-signals.ts";
 import type { HoldfastError } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
-import { checkSignal } from "../validate.ts";
+import { checkSignal } from "../validate-arguments.ts";
 
 type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 

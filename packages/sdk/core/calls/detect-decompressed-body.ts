@@ -1,4 +1,4 @@
-import { onAbort } from "../abort.ts";
+import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 

@@ -1,7 +1,5 @@
-import type { Target } from "../commands/target.ts";
+import type { Target } from "../commands/attempt-types.ts";
 import { invalid } from "../errors.ts";
-import type { Lease } from "../lease/lease.ts";
-import { createNestedLease } from "../lease/nested.ts";
 import {
   type AcquireOptions,
   checkTryAcquireOptions,
@@ -9,10 +7,12 @@ import {
   parseOptions,
   type RequestOptions,
   type TryAcquireOptions,
-} from "../lease/options.ts";
+} from "../lease/acquire-options.ts";
+import type { Lease } from "../lease/lease.ts";
+import { createNestedLease } from "../lease/nested.ts";
 import { acquire, tryAcquire } from "../queue/acquire.ts";
-import { checkObject } from "../validate.ts";
-import type { ClientContext } from "./context.ts";
+import { checkObject } from "../validate-arguments.ts";
+import type { ClientContext } from "./client-context.ts";
 import { parseReleaseMode, runToCompletion, runUnderLease } from "./run-under-lease.ts";
 
 /**

@@ -1,19 +1,19 @@
+import { mutex } from "../commands/attempt-types.ts";
 import type {
   AcquireArguments,
   PiggybackAcquireReply,
   PiggybackReleaseReply,
   ReleaseArguments,
-} from "../commands/piggyback.ts";
-import { mutex } from "../commands/target.ts";
+} from "../commands/piggyback-scripts.ts";
 import { HoldfastError, invalid } from "../errors.ts";
+import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/acquire-options.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/options.ts";
 import { tryAcquire } from "../queue/acquire.ts";
-import type { ClientContext } from "./context.ts";
+import type { ClientContext } from "./client-context.ts";
 import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";
 
-// Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback.ts`). Used by `update` and
+// Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback-scripts.ts`). Used by `update` and
 // `once`.
 
 export type SendPiggybackAcquire<T> = (...acquireArgs: AcquireArguments) => Promise<PiggybackAcquireReply<T>>;

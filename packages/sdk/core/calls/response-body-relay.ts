@@ -1,7 +1,7 @@
-import { onAbort } from "../abort.ts";
+import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
-import { ChunkQueue, chunkBytes } from "./chunk-queue.ts";
-import { ReadAheadBudget } from "./read-ahead.ts";
+import { ReadAheadBudget } from "./body-buffer-budget.ts";
+import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
 
 // Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
 // ready would keep the server from sending anything, and would starve all timers, including lease renewal. Time alone

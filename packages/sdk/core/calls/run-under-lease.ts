@@ -1,11 +1,11 @@
-import { WORKER_WAIT_UNTIL_HINT } from "../background.ts";
+import { WORKER_WAIT_UNTIL_HINT } from "../background-work.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
+import { checkReleaseMode, type ReleaseMode } from "../lease/acquire-options.ts";
 import { keepAlive, releaseAfterCallback } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { getOutermostLease } from "../lease/nested.ts";
-import { checkReleaseMode, type ReleaseMode } from "../lease/options.ts";
 import { startCallback } from "../lease/start-callback.ts";
-import type { ClientContext } from "./context.ts";
+import type { ClientContext } from "./client-context.ts";
 
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
 

@@ -1,4 +1,4 @@
-import { onAbort } from "../abort.ts";
+import { onAbort } from "../abort-signals.ts";
 import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
 import { MAX_RELEASE_WAIT_MS } from "../lease/held-lease.ts";

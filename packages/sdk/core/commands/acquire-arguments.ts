@@ -1,7 +1,7 @@
-import { cancellationKeys } from "../names.ts";
+import { cancellationKeys } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
-import { hasOneSlot } from "./slots.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./target.ts";
+import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./attempt-types.ts";
+import { hasOneSlot } from "./cluster-slots.ts";
 
 /**
  * How to acquire a lock:

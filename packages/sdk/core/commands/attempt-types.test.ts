@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { systemClock } from "../clock.ts";
-import { randomToken } from "./target.ts";
+import { randomToken } from "./attempt-types.ts";
 
 const bytes = (fill: (i: number) => number) => ({
   ...systemClock,

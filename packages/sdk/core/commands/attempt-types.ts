@@ -1,6 +1,6 @@
 import type { Clock } from "../clock.ts";
 import type { LeaseMode } from "../types.ts";
-import { namespacedChannel } from "./channels.ts";
+import { namespacedChannel } from "./notification-channels.ts";
 
 /** Identifies one attempt to acquire a lock. Unrelated to `claimMs`, the time allowed to confirm a reservation. */
 export interface Claim {

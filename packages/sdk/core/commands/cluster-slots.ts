@@ -1,4 +1,4 @@
-import { buildLockKeys } from "../names.ts";
+import { buildLockKeys } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
 /** Returns a lock's slot. One script can operate on multiple locks in the same slot. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Reply } from "../store/store.ts";
-import { decodeAcquire, decodeAcquireAll, decodeInspect, decodeNumbers } from "./replies.ts";
+import { decodeAcquire, decodeAcquireAll, decodeInspect, decodeNumbers } from "./decode-replies.ts";
 
 // test/properties/invalid-responses.test.ts checks that each call decodes its reply.
 

@@ -1,8 +1,8 @@
+import { DAY_MS } from "../argument-limits.ts";
 import { HoldfastError } from "../errors.ts";
-import { DAY_MS } from "../limits.ts";
 import type { Reply } from "../store/store.ts";
 import type { Json, LeaseMode } from "../types.ts";
-import type { LockKind } from "./target.ts";
+import type { LockKind } from "./attempt-types.ts";
 
 /** The state of a busy lock. Durations are in milliseconds. */
 export interface Busy {

@@ -5,7 +5,7 @@ export {
   guardSignal,
   /** @deprecated Internal helper with no replacement. */
   onAbort,
-} from "../abort.ts";
+} from "../abort-signals.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   checkClock,
@@ -20,16 +20,16 @@ export {
 } from "../events.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
+  keepAlive,
+} from "../lease/held-lease.ts";
+export {
+  /** @deprecated Internal helper with no replacement. */
   type CleanUp,
   /** @deprecated Internal helper with no replacement. */
   type CleanUpContext,
   /** @deprecated Internal helper with no replacement. */
   createCleanUp,
-} from "../lease/cleanup.ts";
-export {
-  /** @deprecated Internal helper with no replacement. */
-  keepAlive,
-} from "../lease/held-lease.ts";
+} from "../lease/orphan-cleanup.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   perRequest,
@@ -45,7 +45,7 @@ export {
 export {
   /** @deprecated Internal helper with no replacement. */
   checkKeepsValues,
-} from "../store/wrong-client.ts";
+} from "../store/wrong-client-error.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   checkFlag,
@@ -59,15 +59,17 @@ export {
   checkSignal,
   /** @deprecated Internal helper with no replacement. */
   checkWhole,
-} from "../validate.ts";
+} from "../validate-arguments.ts";
 export type {
   /** @deprecated Use `AcquireMode`. */
   AcquireMode as Manner,
 } from "./acquire-arguments.ts";
 export {
+  /** @deprecated Use `AttemptTerms`. */
+  type AttemptTerms as Wish,
   /** @deprecated Internal helper with no replacement. */
-  checkStore,
-} from "./connection.ts";
+  randomToken as token,
+} from "./attempt-types.ts";
 export type {
   /** @deprecated Internal helper with no replacement. */
   Leftover,
@@ -80,15 +82,13 @@ export {
   /** @deprecated Use `listLocks`. */
   listLocks as survey,
 } from "./list-locks.ts";
+export {
+  /** @deprecated Internal helper with no replacement. */
+  checkStore,
+} from "./lock-client-connection.ts";
 export type {
   /** @deprecated Use `ListedHolder`. */
   ListedHolder as SurveyedHolder,
   /** @deprecated Use `ListedLock`. */
   ListedLock as SurveyedLock,
-} from "./records.ts";
-export {
-  /** @deprecated Use `AttemptTerms`. */
-  type AttemptTerms as Wish,
-  /** @deprecated Internal helper with no replacement. */
-  randomToken as token,
-} from "./target.ts";
+} from "./read-lock-records.ts";

@@ -1,6 +1,6 @@
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions, Store } from "../store/store.ts";
-import { decodeInteger, decodeList, decodeString, malformedReplyError } from "./replies.ts";
+import { decodeInteger, decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
 import { guardScript } from "./scripts.generated.ts";
 import { isIntactUtf8, NOT_UTF8_MESSAGE } from "./utf8-check.ts";
 

@@ -1,9 +1,9 @@
 import type { RunOptions } from "../store/store.ts";
 import type { AcquireArguments, AcquireMode } from "./acquire-arguments.ts";
-import type { AcquireReply } from "./replies.ts";
-import type { SlotOf } from "./slots.ts";
-import type { AttemptTerms, Claim, Target } from "./target.ts";
-import type { ValueCommands } from "./value-commands.ts";
+import type { AttemptTerms, Claim, Target } from "./attempt-types.ts";
+import type { SlotOf } from "./cluster-slots.ts";
+import type { AcquireReply } from "./decode-replies.ts";
+import type { ValueCommands } from "./update-value-commands.ts";
 
 export type { AcquireMode };
 

@@ -1,20 +1,7 @@
 import type { Emit } from "../events.ts";
-import { cancellationKeys } from "../names.ts";
+import { cancellationKeys } from "../lock-names-and-keys.ts";
 import type { Store } from "../store/store.ts";
 import { encodeAcquire } from "./acquire-arguments.ts";
-import { isCommandStore } from "./command-store.ts";
-import type { StoreLeaseCommands } from "./lease-commands.ts";
-import { createPiggybackRunner } from "./piggyback.ts";
-import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
-import { scriptCaller } from "./script-caller.ts";
-import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
-import {
-  createSlotLookup,
-  hasOneSlot,
-  MAX_LOCKS_PER_WRITE,
-  requestPerSlot,
-  withFirstOnSend,
-} from "./slots.ts";
 import {
   type AttemptTerms,
   type Claim,
@@ -22,11 +9,24 @@ import {
   mutex,
   type Target,
   UNQUEUED_TERMS,
-} from "./target.ts";
-import { valueCommands } from "./value-commands.ts";
+} from "./attempt-types.ts";
+import {
+  createSlotLookup,
+  hasOneSlot,
+  MAX_LOCKS_PER_WRITE,
+  requestPerSlot,
+  withFirstOnSend,
+} from "./cluster-slots.ts";
+import { type AcquireReply, decodeAcquire, decodeNumbers } from "./decode-replies.ts";
+import type { StoreLeaseCommands } from "./lease-commands.ts";
+import { createPiggybackRunner } from "./piggyback-scripts.ts";
+import { scriptCaller } from "./script-caller.ts";
+import { isCommandStore } from "./scriptless-store.ts";
+import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
+import { valueCommands } from "./update-value-commands.ts";
 
 /**
- * Each script execution removes at most 250 expired leases (limits.lua). If more remain, a non-waiting call runs the
+ * Each script execution removes at most 250 expired leases (script-work-limits.lua). If more remain, a non-waiting call runs the
  * script again, up to this many times in total.
  */
 const MAX_EXPIRY_ROUNDS = 20;

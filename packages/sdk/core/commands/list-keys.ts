@@ -1,7 +1,7 @@
-import { keyPattern, parseLockName } from "../names.ts";
+import { keyPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
+import { decodeStrings } from "./decode-replies.ts";
 import type { NamePage, NameQuery } from "./lock-commands.ts";
-import { decodeStrings } from "./replies.ts";
 import { listKeysScript } from "./scripts.generated.ts";
 
 /** Lists the names in a namespace, including any that aren't locks. */

@@ -1,10 +1,13 @@
-import { buildLockKeys, checkNamespace, checkPrefixAndCursor, keyPattern, parseLockName } from "../names.ts";
+import {
+  buildLockKeys,
+  checkNamespace,
+  checkPrefixAndCursor,
+  keyPattern,
+  parseLockName,
+} from "../lock-names-and-keys.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { checkKnown, checkSignal, checkWhole } from "../validate.ts";
-import { isCommandStore } from "./command-store.ts";
-import { checkStore } from "./connection.ts";
-import { scanKeys } from "./list-keys.ts";
-import type { ListedLock } from "./records.ts";
+import { checkKnown, checkSignal, checkWhole } from "../validate-arguments.ts";
+import { createSlotLookup, requestPerSlot } from "./cluster-slots.ts";
 import {
   decodeInteger,
   decodeList,
@@ -14,10 +17,13 @@ import {
   decodeOptionalTime,
   decodeRows,
   decodeString,
-} from "./replies.ts";
+} from "./decode-replies.ts";
+import { scanKeys } from "./list-keys.ts";
+import { checkStore } from "./lock-client-connection.ts";
+import type { ListedLock } from "./read-lock-records.ts";
 import { scriptCaller } from "./script-caller.ts";
+import { isCommandStore } from "./scriptless-store.ts";
 import { listLocksScript } from "./scripts.generated.ts";
-import { createSlotLookup, requestPerSlot } from "./slots.ts";
 
 /** Options for `listLocks`. */
 export interface ListLocksOptions {

@@ -1,11 +1,11 @@
 import type { Clock } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { wrongClient } from "../store/wrong-client.ts";
-import { namespacedChannel } from "./channels.ts";
+import { wrongClient } from "../store/wrong-client-error.ts";
+import type { Claim } from "./attempt-types.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands } from "./lock-commands.ts";
-import type { Claim } from "./target.ts";
+import { namespacedChannel } from "./notification-channels.ts";
 
 /** The transport a lock client uses for commands and notifications. */
 export interface Connection<Commands extends LeaseCommands = LockCommands> {

@@ -1,8 +1,8 @@
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";
+import type { AttemptTerms, Claim, Target } from "./attempt-types.ts";
+import type { AcquireAllReply, ConvertReply, InspectReply } from "./decode-replies.ts";
 import type { LeaseCommands, StoreLeaseCommands } from "./lease-commands.ts";
-import type { AcquireAllReply, ConvertReply, InspectReply } from "./replies.ts";
-import type { AttemptTerms, Claim, Target } from "./target.ts";
 import type { TransactionCommands } from "./transaction-commands.ts";
 
 /** A request to count down a latch, or only read it if `attempt` is empty. */

@@ -1,12 +1,8 @@
 import type { Emit } from "../events.ts";
-import { cancellationKeys } from "../names.ts";
+import { cancellationKeys } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { latchChannel, namespacedChannel } from "./channels.ts";
-import { isCommandStore } from "./command-store.ts";
-import { leaseCommands } from "./lease-scripts.ts";
-import { listNames } from "./list-keys.ts";
-import type { LockCommands, StoreCommands } from "./lock-commands.ts";
-import { createPiggybackRunner } from "./piggyback.ts";
+import { encodeQueueEntry, mutex } from "./attempt-types.ts";
+import { detectCrossSlot, requestPerSlot } from "./cluster-slots.ts";
 import {
   decodeAcquireAll,
   decodeConvert,
@@ -15,8 +11,14 @@ import {
   decodeInteger,
   decodeList,
   type InspectReply,
-} from "./replies.ts";
+} from "./decode-replies.ts";
+import { leaseCommands } from "./lease-scripts.ts";
+import { listNames } from "./list-keys.ts";
+import type { LockCommands, StoreCommands } from "./lock-commands.ts";
+import { latchChannel, namespacedChannel } from "./notification-channels.ts";
+import { createPiggybackRunner } from "./piggyback-scripts.ts";
 import { checkReadable, isUnreadableRecord, scriptCaller } from "./script-caller.ts";
+import { isCommandStore } from "./scriptless-store.ts";
 import {
   acquireAllScript,
   convertScript,
@@ -25,8 +27,6 @@ import {
   latchScript,
   resizeScript,
 } from "./scripts.generated.ts";
-import { detectCrossSlot, requestPerSlot } from "./slots.ts";
-import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {

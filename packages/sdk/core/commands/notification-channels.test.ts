@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { systemClock } from "../clock.ts";
-import { isChannel, latchChannel, latchNameOf, wakeUpChannel } from "./channels.ts";
-import { randomToken } from "./target.ts";
+import { randomToken } from "./attempt-types.ts";
+import { isChannel, latchChannel, latchNameOf, wakeUpChannel } from "./notification-channels.ts";
 
 const name = fc
   .string({ unit: "binary", minLength: 1, maxLength: 512 })

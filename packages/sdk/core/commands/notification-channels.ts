@@ -1,4 +1,4 @@
-import { MAX_NAME_LENGTH } from "../limits.ts";
+import { MAX_NAME_LENGTH } from "../argument-limits.ts";
 
 // Notification channel names. They appear in URLs, so they only use URL-safe characters. They omit the namespace, which
 // is added when a name reaches the store. That lets a service between the client and the store choose the namespace.

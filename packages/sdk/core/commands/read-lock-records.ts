@@ -1,7 +1,7 @@
-import { checkNamespace, keyPattern, parseLockName } from "../names.ts";
+import { checkNamespace, keyPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { Json, LeaseMode } from "../types.ts";
-import { decodeMetadata, decodeMode } from "./replies.ts";
-import type { LockKind } from "./target.ts";
+import type { LockKind } from "./attempt-types.ts";
+import { decodeMetadata, decodeMode } from "./decode-replies.ts";
 
 /**
  * Reads lock records in bulk with plain commands. The `listLocks` script is billed per lock, whereas an MGET of a
@@ -69,7 +69,7 @@ export function readRecord(
   record: string,
   serverNow: number,
 ): RecordedLock | undefined {
-  // See record.lua for the fields. Newer versions append fields after a tab.
+  // See lock-record.lua for the fields. Newer versions append fields after a tab.
   const fields = (record.split("\t", 1)[0] ?? "").split(" ");
   const [kind, capacity, used, fence, , expiry, , attempt = "-", , metadata = "-"] = fields;
   const [closedUntil, , waiting, , headTicket] = fields.slice(13);
@@ -104,7 +104,7 @@ export function readRecord(
   };
 }
 
-/** When the lease with this fencing token was last extended (extra-fields.lua). */
+/** When the lease with this fencing token was last extended (record-extra-fields.lua). */
 function findRenewedAt(record: string, fence: number): number | undefined {
   const renewals = record.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
   const renewal = renewals.split(" ").find((pair) => pair.startsWith(`${fence}:`));

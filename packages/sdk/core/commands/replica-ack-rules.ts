@@ -8,7 +8,7 @@ type ReplicaAckRule = (reply: Reply, args: readonly string[]) => boolean;
 
 export const granted: ReplicaAckRule = (reply) => firstItem(reply) === "granted";
 
-/** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `piggyback.ts`. */
+/** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `piggyback-scripts.ts`. */
 export const grantedWithWork: ReplicaAckRule = (reply) =>
   Array.isArray(reply) && firstItem(reply[0]) === "granted";
 

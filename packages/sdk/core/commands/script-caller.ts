@@ -1,8 +1,8 @@
 import { HoldfastError, recaptureStack, withLockNames } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
-import { buildLockKeys } from "../names.ts";
+import { buildLockKeys } from "../lock-names-and-keys.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
-import { decodeInteger, decodeKind } from "./replies.ts";
+import { decodeInteger, decodeKind } from "./decode-replies.ts";
 
 /**
  * Runs a script on the named locks' keys, followed by `extraKeys`. Rejects if a name belongs to another kind of lock or

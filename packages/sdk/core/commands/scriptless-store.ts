@@ -1,7 +1,7 @@
 import type { Emit } from "../events.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import type { StoreCommands } from "./lock-commands.ts";
-import type { ListedLock } from "./records.ts";
+import type { ListedLock } from "./read-lock-records.ts";
 
 /**
  * A store that implements lock commands directly instead of running scripts: the quorum and memory stores.

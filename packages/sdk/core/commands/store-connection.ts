@@ -1,9 +1,9 @@
 import { invalid } from "../errors.ts";
 import { createEmitter, type EventListener } from "../events.ts";
-import { checkNamespace } from "../names.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { checkKnown } from "../validate.ts";
-import { checkStore, subscribeTo } from "./connection.ts";
+import { checkKnown } from "../validate-arguments.ts";
+import { checkStore, subscribeTo } from "./lock-client-connection.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import { lockCommands } from "./lock-scripts.ts";
 

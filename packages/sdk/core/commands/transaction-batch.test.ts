@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseBatch } from "./batch.ts";
+import { parseBatch } from "./transaction-batch.ts";
 
 // Tests against real servers are in test/core/commands/transaction. Some of those servers don't support IFEQ.
 it.each([

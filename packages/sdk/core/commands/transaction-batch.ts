@@ -1,6 +1,6 @@
 import { invalid } from "../errors.ts";
-import { commandRules } from "./redis-commands.ts";
-import { checkSyntax } from "./write-syntax.ts";
+import { commandRules } from "./allowed-transaction-commands.ts";
+import { checkSyntax } from "./validate-redis-writes.ts";
 
 /** A transaction's reads or writes, validated and encoded for `lib/batch.lua`. */
 export interface CommandBatch {

@@ -1,8 +1,18 @@
 import { invalid, withLockNames } from "../errors.ts";
-import { buildLockKeys, cancellationKeys, receiptKey } from "../names.ts";
-import { redact } from "../store/redact.ts";
+import { buildLockKeys, cancellationKeys, receiptKey } from "../lock-names-and-keys.ts";
+import { redact } from "../store/redact-secrets.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { type BatchKind, type CommandBatch, parseBatch } from "./batch.ts";
+import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./attempt-types.ts";
+import { detectCrossSlot } from "./cluster-slots.ts";
+import {
+  type AcquireAllReply,
+  decodeAcquireAll,
+  decodeFlag,
+  decodeInteger,
+  decodeList,
+  decodeString,
+  malformedReplyError,
+} from "./decode-replies.ts";
 import {
   type AcquireArguments,
   type PiggybackAcquireReply,
@@ -12,26 +22,16 @@ import {
   type RetryReporting,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
-} from "./piggyback.ts";
-import {
-  type AcquireAllReply,
-  decodeAcquireAll,
-  decodeFlag,
-  decodeInteger,
-  decodeList,
-  decodeString,
-  malformedReplyError,
-} from "./replies.ts";
+} from "./piggyback-scripts.ts";
 import { checkReadable, type ScriptCaller } from "./script-caller.ts";
 import {
   beginTransactionAllScript,
   beginTransactionScript,
   commitTransactionScript,
 } from "./scripts.generated.ts";
-import { detectCrossSlot } from "./slots.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./target.ts";
+import { type BatchKind, type CommandBatch, parseBatch } from "./transaction-batch.ts";
+import { checkValueKey } from "./update-value-commands.ts";
 import { isIntactUtf8, NOT_UTF8_MESSAGE } from "./utf8-check.ts";
-import { checkValueKey } from "./value-commands.ts";
 
 /**
  * The command at `index` failed after the earlier ones ran. `reason` is undefined if a retry finds that an earlier

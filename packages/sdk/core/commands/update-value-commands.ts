@@ -1,6 +1,8 @@
 import { type HoldfastError, invalid, withLockNames } from "../errors.ts";
-import { buildLockKeys, receiptKey } from "../names.ts";
+import { buildLockKeys, receiptKey } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
+import { detectCrossSlot } from "./cluster-slots.ts";
+import { decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
 import {
   type AcquireArguments,
   type PiggybackAcquireReply,
@@ -10,10 +12,8 @@ import {
   type RetryReporting,
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
-} from "./piggyback.ts";
-import { decodeList, decodeString, malformedReplyError } from "./replies.ts";
+} from "./piggyback-scripts.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
-import { detectCrossSlot } from "./slots.ts";
 import { isIntactUtf8 } from "./utf8-check.ts";
 
 /** A key's string value, or `null` if the key doesn't exist. */

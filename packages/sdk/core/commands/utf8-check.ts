@@ -1,5 +1,5 @@
 import type { Reply } from "../store/store.ts";
-import { decodeInteger, decodeList } from "./replies.ts";
+import { decodeInteger, decodeList } from "./decode-replies.ts";
 
 export const NOT_UTF8_MESSAGE =
   "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";

@@ -1,15 +1,15 @@
-import type { LocksContext } from "../calls/context.ts";
+import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../argument-limits.ts";
+import type { LocksContext } from "../calls/client-context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
-import { randomToken } from "../commands/target.ts";
+import { randomToken } from "../commands/attempt-types.ts";
 import { HoldfastError } from "../errors.ts";
-import { type ParsedOptions, parseOptions } from "../lease/options.ts";
-import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../limits.ts";
+import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
-import { msUntilLastPoll } from "../queue/poll-plan.ts";
+import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import { scheduleWithoutNotifications } from "../queue/poll-schedule.ts";
 import { POLL_WAKE_UP } from "../queue/wake-up-message.ts";
 import type { WakeUpStream } from "../queue/wake-up-stream.ts";
-import { checkKnown, checkMs, checkWhole } from "../validate.ts";
+import { checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
 
 /** Options for `locks.latch`. */
 export interface LatchOptions {

@@ -1,15 +1,15 @@
-import { abortWith, onAbort } from "../abort.ts";
-import type { LocksContext } from "../calls/context.ts";
+import { abortWith, onAbort } from "../abort-signals.ts";
+import type { LocksContext } from "../calls/client-context.ts";
 import { randomFraction, sleep } from "../clock.ts";
+import { mutex } from "../commands/attempt-types.ts";
 import { checkReadable } from "../commands/script-caller.ts";
-import { mutex } from "../commands/target.ts";
 import { makeDisposable } from "../disposable.ts";
+import { parseOptions } from "../lease/acquire-options.ts";
 import { keepAlive } from "../lease/held-lease.ts";
-import { parseOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../types.ts";
-import { checkKnown, checkMs, checkSignal } from "../validate.ts";
-import { type Holder, toInspection } from "./inspection.ts";
+import { checkKnown, checkMs, checkSignal } from "../validate-arguments.ts";
+import { type Holder, toInspection } from "./lock-inspection.ts";
 
 /** Options for an election's `campaign`. */
 export interface CampaignOptions {

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { systemClock } from "../clock.ts";
+import type { InspectReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
-import type { InspectReply } from "../commands/replies.ts";
 import { HoldfastError } from "../errors.ts";
-import { listLockPage } from "./inspection.ts";
+import { listLockPage } from "./lock-inspection.ts";
 
 const free = { kind: "mutex", fence: 7, serverNow: 1, holders: [], waiters: [] } as Partial<InspectReply>;
 

@@ -1,12 +1,12 @@
 import type { Clock } from "../clock.ts";
+import type { LockKind } from "../commands/attempt-types.ts";
+import type { InspectReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { ignoreUnreadable } from "../commands/lock-scripts.ts";
-import type { InspectReply } from "../commands/replies.ts";
-import type { LockKind } from "../commands/target.ts";
-import { checkPrefixAndCursor } from "../names.ts";
-import type { NodeHealth, NodeState } from "../quorum/health.ts";
+import { checkPrefixAndCursor } from "../lock-names-and-keys.ts";
+import type { NodeHealth, NodeState } from "../quorum/node-health.ts";
 import type { Json } from "../types.ts";
-import { checkKnown, checkWhole } from "../validate.ts";
+import { checkKnown, checkWhole } from "../validate-arguments.ts";
 
 /**
  * A caller waiting in a lock's queue. Timestamps are epoch milliseconds on the local clock, accurate to within the

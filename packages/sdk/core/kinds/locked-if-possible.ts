@@ -1,13 +1,13 @@
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
-import type { Lease } from "../lease/lease.ts";
 import {
   RETRY_WINDOW,
   type RequestOptions,
   type RetryWindow,
   type WithRetryWindow,
-} from "../lease/options.ts";
-import { checkMs, checkObject, checkSignal } from "../validate.ts";
+} from "../lease/acquire-options.ts";
+import type { Lease } from "../lease/lease.ts";
+import { checkMs, checkObject, checkSignal } from "../validate-arguments.ts";
 import type { Mutexes } from "./mutexes.ts";
 import { isOutOfQuotaOrMemory, isStoreDown } from "./outage-errors.ts";
 

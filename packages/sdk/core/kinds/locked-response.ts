@@ -1,13 +1,13 @@
-import { abortWith, combineSignals } from "../abort.ts";
-import { BodyRelay } from "../calls/body-relay.ts";
-import { copyResponse, partsToCopy } from "../calls/fetched-body.ts";
+import { abortWith, combineSignals } from "../abort-signals.ts";
+import { copyResponse, partsToCopy } from "../calls/detect-decompressed-body.ts";
 import type { LockVerbs } from "../calls/lock-methods.ts";
+import { BodyRelay } from "../calls/response-body-relay.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
-import { actualLossSignal } from "../lease/actual-loss.ts";
+import { DEFAULT_MAX_HOLD_KEY, type RequestOptions } from "../lease/acquire-options.ts";
+import { actualLossSignal } from "../lease/actual-loss-signal.ts";
 import type { Lease } from "../lease/lease.ts";
-import { DEFAULT_MAX_HOLD_KEY, type RequestOptions } from "../lease/options.ts";
-import { checkFlag, checkObject } from "../validate.ts";
+import { checkFlag, checkObject } from "../validate-arguments.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
 

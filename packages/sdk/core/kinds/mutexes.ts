@@ -3,7 +3,7 @@ import {
   connectToStore,
   createClientContext,
   type LocksOptions,
-} from "../calls/context.ts";
+} from "../calls/client-context.ts";
 import {
   acquireLock,
   type CreateTarget,
@@ -11,15 +11,15 @@ import {
   requestLock,
   tryAcquireLock,
 } from "../calls/lock-methods.ts";
-import { registerPiggybackContext } from "../calls/piggyback.ts";
+import { registerPiggybackContext } from "../calls/piggyback-acquire-release.ts";
+import { mutex } from "../commands/attempt-types.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
-import { mutex } from "../commands/target.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
+import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/acquire-options.ts";
 import type { Lease } from "../lease/lease.ts";
-import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/options.ts";
-import { checkName } from "../names.ts";
-import { type UpdateFunction, type UpdateOptions, update } from "./update.ts";
+import { checkName } from "../lock-names-and-keys.ts";
+import { type UpdateFunction, type UpdateOptions, update } from "./update-value.ts";
 
 /** Named exclusive locks. Arguments are validated before any request is sent. */
 export interface Mutexes extends AsyncDisposable {

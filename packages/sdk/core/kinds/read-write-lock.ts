@@ -1,10 +1,10 @@
-import type { LocksContext } from "../calls/context.ts";
+import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
+import type { LocksContext } from "../calls/client-context.ts";
 import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
 import { invalid, withLockNames } from "../errors.ts";
-import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert.ts";
+import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert-mode.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { READ_WRITE_CAPACITY } from "../limits.ts";
 import type { LeaseMode } from "../types.ts";
 
 /**

@@ -1,9 +1,9 @@
-import type { LocksContext } from "../calls/context.ts";
+import { MAX_PERMITS } from "../argument-limits.ts";
+import type { LocksContext } from "../calls/client-context.ts";
 import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
-import { randomToken, type Target } from "../commands/target.ts";
-import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
-import { MAX_PERMITS } from "../limits.ts";
-import { checkKnown, checkWhole } from "../validate.ts";
+import { randomToken, type Target } from "../commands/attempt-types.ts";
+import type { AcquireOptions, TryAcquireOptions } from "../lease/acquire-options.ts";
+import { checkKnown, checkWhole } from "../validate-arguments.ts";
 
 /** The additional option that semaphore methods accept. */
 export interface Weight {

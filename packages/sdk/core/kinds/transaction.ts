@@ -1,19 +1,19 @@
-import type { LocksContext } from "../calls/context.ts";
-import { acquireWithPiggyback } from "../calls/piggyback.ts";
+import type { LocksContext } from "../calls/client-context.ts";
+import { acquireWithPiggyback } from "../calls/piggyback-acquire-release.ts";
+import { releaseWithWrites, type UnknownOutcomeText } from "../calls/release-with-writes.ts";
 import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { releaseWithWrites, type UnknownOutcomeText } from "../calls/write-once.ts";
-import type { BatchKind, CommandBatch } from "../commands/batch.ts";
+import { MAX_LOCKS_PER_WRITE } from "../commands/cluster-slots.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
-import type { RedisCommand } from "../commands/reply-types.ts";
-import { MAX_LOCKS_PER_WRITE } from "../commands/slots.ts";
+import type { BatchKind, CommandBatch } from "../commands/transaction-batch.ts";
 import type { BatchFailure, BatchResult, TransactionCommands } from "../commands/transaction-commands.ts";
+import type { RedisCommand } from "../commands/transaction-reply-types.ts";
 import { CommandFailedError, invalid, withLockNames } from "../errors.ts";
+import { type ParsedOptions, parseOptions, type RequestOptions } from "../lease/acquire-options.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { type ParsedOptions, parseOptions, type RequestOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Reply } from "../store/store.ts";
-import { checkObject } from "../validate.ts";
+import { checkObject } from "../validate-arguments.ts";
 import { acquireAll, checkNames } from "./acquire-all.ts";
 
 /**

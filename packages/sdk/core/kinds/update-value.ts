@@ -1,18 +1,18 @@
-import type { ClientContext } from "../calls/context.ts";
-import { acquireWithPiggyback } from "../calls/piggyback.ts";
+import { DAY_MS, MAX_NAME_LENGTH } from "../argument-limits.ts";
+import type { ClientContext } from "../calls/client-context.ts";
+import { acquireWithPiggyback } from "../calls/piggyback-acquire-release.ts";
+import { releaseWithWrites } from "../calls/release-with-writes.ts";
 import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { releaseWithWrites } from "../calls/write-once.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
+import type { ValueCommands, ValueSnapshot, ValueWrite } from "../commands/update-value-commands.ts";
 import { NOT_UTF8_MESSAGE } from "../commands/utf8-check.ts";
-import type { ValueCommands, ValueSnapshot, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLockNames } from "../errors.ts";
+import { parseOptions, type RequestOptions } from "../lease/acquire-options.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { parseOptions, type RequestOptions } from "../lease/options.ts";
-import { DAY_MS, MAX_NAME_LENGTH } from "../limits.ts";
-import { checkName } from "../names.ts";
+import { checkName } from "../lock-names-and-keys.ts";
 import { acquire } from "../queue/acquire.ts";
-import { checkMs, checkObject } from "../validate.ts";
+import { checkMs, checkObject } from "../validate-arguments.ts";
 
 /**
  * A callback that receives the current string, or `null` if the key doesn't exist. Returns the new string, `null` to

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { DAY_MS } from "../limits.ts";
-import { type AcquireOptions, parseDefaults, parseOptions } from "./options.ts";
+import { DAY_MS } from "../argument-limits.ts";
+import { type AcquireOptions, parseDefaults, parseOptions } from "./acquire-options.ts";
 
 const parse = (given?: object, defaults: object = {}, renew = false) =>
   parseOptions(given as AcquireOptions, parseDefaults(defaults), renew);

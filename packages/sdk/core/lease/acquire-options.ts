@@ -1,5 +1,3 @@
-import type { LeaseCommands } from "../commands/lease-commands.ts";
-import { invalid } from "../errors.ts";
 import {
   DAY_MS,
   MAX_CLAIM_MS,
@@ -8,10 +6,19 @@ import {
   MIN_CLAIM_MS,
   MIN_TTL_MS,
   TOKEN_PATTERN,
-} from "../limits.ts";
+} from "../argument-limits.ts";
+import type { LeaseCommands } from "../commands/lease-commands.ts";
+import { invalid } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Json } from "../types.ts";
-import { checkFlag, checkKnown, checkMetadata, checkMs, checkSignal, checkWhole } from "../validate.ts";
+import {
+  checkFlag,
+  checkKnown,
+  checkMetadata,
+  checkMs,
+  checkSignal,
+  checkWhole,
+} from "../validate-arguments.ts";
 import type { Lease } from "./lease.ts";
 
 /** Whether to renew the lease: never, until released, or for up to `maxHoldMs`. */

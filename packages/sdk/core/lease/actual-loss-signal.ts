@@ -1,4 +1,4 @@
-import { abortWith, onAbort, polyfillSignal } from "../abort.ts";
+import { abortWith, onAbort, polyfillSignal } from "../abort-signals.ts";
 import { isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 

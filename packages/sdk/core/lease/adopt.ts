@@ -1,14 +1,14 @@
+import { DAY_MS, TOKEN_PATTERN } from "../argument-limits.ts";
 import { instant, leaseValidityMs } from "../clock.ts";
-import type { LockKind } from "../commands/target.ts";
+import type { LockKind } from "../commands/attempt-types.ts";
 import { invalid } from "../errors.ts";
-import { DAY_MS, TOKEN_PATTERN } from "../limits.ts";
-import { checkName } from "../names.ts";
-import { checkKnown } from "../validate.ts";
+import { checkName } from "../lock-names-and-keys.ts";
+import { checkKnown } from "../validate-arguments.ts";
+import { checkTtl, parseMaxHoldMs, type Renewal } from "./acquire-options.ts";
 import { startLease } from "./held-lease.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import type { LeaseManager } from "./manager.ts";
-import { checkTtl, parseMaxHoldMs, type Renewal } from "./options.ts";
 
 /** Options for `locks.adopt`. */
 export interface AdoptOptions {

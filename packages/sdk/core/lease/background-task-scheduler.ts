@@ -1,5 +1,5 @@
 import type { Clock } from "../clock.ts";
-import type { SlotOf } from "../commands/slots.ts";
+import type { SlotOf } from "../commands/cluster-slots.ts";
 import type { RunInAsyncContext } from "../request-scope.ts";
 import { RequestBatcher, type Task } from "./request-batcher.ts";
 

@@ -1,6 +1,6 @@
+import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
-import { READ_WRITE_CAPACITY } from "../limits.ts";
 import { retryOptionsFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";

@@ -1,12 +1,12 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
+import type { Claim } from "../commands/attempt-types.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
-import type { Claim } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import { splitIntoChunks } from "./chunks.ts";
-import { fetchMode, type SendConvert } from "./convert.ts";
+import { fetchMode, type SendConvert } from "./convert-mode.ts";
 import type { LeaseState } from "./lease-state.ts";
+import { splitIntoChunks } from "./request-chunks.ts";
 
 /** Mutex-only clients don't have `convert`. */
 export type ManagerCommands = StoreLeaseCommands & {

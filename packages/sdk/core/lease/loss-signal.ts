@@ -1,4 +1,4 @@
-import { abortWith, guardSignal } from "../abort.ts";
+import { abortWith, guardSignal } from "../abort-signals.ts";
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { LeaseState } from "./lease-state.ts";
 

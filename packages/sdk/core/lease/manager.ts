@@ -1,13 +1,13 @@
-import type { RunInBackground } from "../background.ts";
+import type { RunInBackground } from "../background-work.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureAsyncContext, type RunInAsyncContext } from "../request-scope.ts";
-import { type CleanUp, createCleanUp } from "./cleanup.ts";
+import { createScheduler } from "./background-task-scheduler.ts";
 import type { ManagerCommands } from "./extend.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
-import { Renewer } from "./renewer.ts";
-import { createScheduler } from "./scheduler.ts";
+import { type CleanUp, createCleanUp } from "./orphan-cleanup.ts";
+import { Renewer } from "./renewal-sender.ts";
 
 export class LeaseManager {
   readonly clock: Clock;

@@ -1,7 +1,7 @@
-import type { Target } from "../commands/target.ts";
+import { MIN_TTL_MS } from "../argument-limits.ts";
+import type { Target } from "../commands/attempt-types.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
-import { MIN_TTL_MS } from "../limits.ts";
 import { retryOptionsFor } from "../store/retry.ts";
 import type { ReleaseOutcome } from "../types.ts";
 import { combineReplies, extendNames } from "./extend.ts";

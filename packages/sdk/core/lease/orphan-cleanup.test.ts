@@ -3,7 +3,7 @@ import type { Leftover } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
-import { createCleanUp } from "./cleanup.ts";
+import { createCleanUp } from "./orphan-cleanup.ts";
 import { neverSettles, rejectAfterBudget } from "./test-leases.ts";
 
 let clock: CountingClock;

@@ -1,12 +1,12 @@
-import type { RunInBackground } from "../background.ts";
+import type { RunInBackground } from "../background-work.ts";
 import { type Clock, instant, msUntil } from "../clock.ts";
 import type { Leftover } from "../commands/lease-commands.ts";
 import { captureAsyncContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import { splitIntoChunks } from "./chunks.ts";
+import { createScheduler, type Scheduler } from "./background-task-scheduler.ts";
 import type { FailureCount, Task } from "./request-batcher.ts";
-import { createScheduler, type Scheduler } from "./scheduler.ts";
+import { splitIntoChunks } from "./request-chunks.ts";
 
 /**
  * Removes a client's orphaned leases, queue entries, and votes from the store. Also cancels in-flight acquire requests.

@@ -1,10 +1,10 @@
-import type { RunInBackground } from "../background.ts";
+import type { RunInBackground } from "../background-work.ts";
 import { HoldfastError } from "../errors.ts";
+import type { Scheduler } from "./background-task-scheduler.ts";
 import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
 import type { LeaseState } from "./lease-state.ts";
-import { Renewal } from "./renewal.ts";
+import { Renewal } from "./renewal-timer.ts";
 import { type FailureCount, MAX_BATCH_NAMES, type Task } from "./request-batcher.ts";
-import type { Scheduler } from "./scheduler.ts";
 
 /** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */
 const EARLY_RENEWAL_FRACTION = 1 / 4;

@@ -1,4 +1,4 @@
-import { KEYS_PER_NAME } from "../names.ts";
+import { KEYS_PER_NAME } from "../lock-names-and-keys.ts";
 
 /** Approximate request size limit, because proxies and servers reject large requests. */
 const MAX_CHUNK_BYTES = 200_000;

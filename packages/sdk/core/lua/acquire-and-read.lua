@@ -8,7 +8,7 @@
 --
 -- Combined into one script to save a round trip.
 --@acknowledged grantedWithWork
-local AcquireWith = require('locks.acquire-with')
+local AcquireWith = require('locks.acquire-with-piggyback')
 local Value = require('locks.value')
 
 local function read()

@@ -1,7 +1,7 @@
 -- Acquires the lock if it has capacity and no waiters; otherwise joins or stays in the queue. If the attempt
 -- already holds the lock, confirms its lease. Implemented in lib/acquire.lua.
 --
--- KEYS   the lock's five keys (lib/lock.lua), then the attempt's cancellation key (lib/attempts.lua)
+-- KEYS   the lock's five keys (lib/lock.lua), then the attempt's cancellation key (lib/ended-attempts.lua)
 -- ARGV   1 kind
 --        2 capacity passed by this caller
 --        3 queue entry (lib/waiter.lua)
@@ -24,8 +24,8 @@
 -- (../commands/replica-ack-rules.ts).
 --@acknowledged granted
 local Acquire = require('locks.acquire')
-local FastPath = require('locks.fast-path')
-local Notifications = require('locks.notifications')
+local FastPath = require('locks.uncontended-mutex-path')
+local Notifications = require('locks.waiter-notifications')
 
 local granted = FastPath.acquire(unpack(ARGV))
 if granted then return granted end

@@ -8,7 +8,7 @@
 --
 -- Combined into one script to save a round trip.
 --@acknowledged grantedWithWork
-local AcquireWith = require('locks.acquire-with')
+local AcquireWith = require('locks.acquire-with-piggyback')
 local Batch = require('locks.batch')
 
 local reads = Batch.decode(6, 6)

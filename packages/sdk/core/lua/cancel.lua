@@ -1,16 +1,16 @@
 -- Cancels attempts: releases their leases, removes them from the queue, and blocks their in-flight acquires.
 --
--- KEYS   five keys per attempt (lib/lock.lua), then each attempt's cancellation key (lib/attempts.lua)
+-- KEYS   five keys per attempt (lib/lock.lua), then each attempt's cancellation key (lib/ended-attempts.lua)
 -- ARGV   three per attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
 --        if the attempt isn't queued and has no acquire in flight, so at most a lease needs releasing
 -- reply  1 | {"newer", index}: the script stopped at this attempt and canceled only the earlier ones
 --
 -- Atomic because an acquire must not run between the check and the cancellation.
-local Attempts = require('locks.attempts')
+local Attempts = require('locks.ended-attempts')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
 local Queue = require('locks.queue')
 local Waiter = require('locks.waiter')

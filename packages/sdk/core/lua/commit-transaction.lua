@@ -16,7 +16,7 @@
 --@acknowledged written
 local Batch = require('locks.batch')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local WriteOnce = require('locks.write-once')
 
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }

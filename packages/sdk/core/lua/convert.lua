@@ -14,12 +14,12 @@
 -- Atomic so that no one can acquire the lock in between. Every conversion issues a new fencing token, so a
 -- retry that arrives after a later conversion has no effect.
 --@acknowledged converted
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 
 local attempt, owner, fence = ARGV[1], ARGV[2], tonumber(ARGV[3])
 local mode, weight = ARGV[4], tonumber(ARGV[5])

@@ -10,14 +10,14 @@
 --
 -- Atomic because the lock could otherwise change hands between the owner check and the write.
 --@acknowledged extended
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
-local FastPath = require('locks.fast-path')
+local FastPath = require('locks.uncontended-mutex-path')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
 -- Fencing tokens are also timestamps (Holders.next_fence), and a far-future token would keep the record alive
@@ -35,7 +35,7 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- A script removes only a limited number of expired leases (lib/limits.lua), so this holder may have
+  -- A script removes only a limited number of expired leases (lib/script-work-limits.lua), so this holder may have
   -- expired without being removed.
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end

@@ -10,9 +10,9 @@ local Commit = require('locks.commit')
 local Form = require('locks.delimited')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
-local Overflow = require('locks.overflow')
+local Overflow = require('locks.holder-overflow')
 local Recent = require('locks.recent-attempts')
 
 local call_id, wanted = ARGV[1], ARGV[2]

@@ -10,15 +10,15 @@
 --        waiters  {SHA-1 of the attempt, joined at, weight, mode, metadata, 1 if it seems gone or 0, ...}
 --
 -- Owner tokens and attempt IDs are secret, so attempt IDs are only returned hashed.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Form = require('locks.delimited')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
-local Listing = require('locks.listing')
+local Limits = require('locks.script-work-limits')
+local Listing = require('locks.list-holders')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Queue = require('locks.queue')
 
 local max_listed = tonumber(ARGV[1])

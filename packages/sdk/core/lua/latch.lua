@@ -16,7 +16,7 @@
 -- Atomic because a retry must find its attempt, and only one attempt can be the last.
 --@acknowledged counted
 local NewKey = require('locks.create-with-ttl')
-local Record = require('locks.record')
+local Record = require('locks.lock-record')
 
 local key = KEYS[1]
 local count, ttl_ms, attempt = tonumber(ARGV[1]), tonumber(ARGV[2]), ARGV[3]

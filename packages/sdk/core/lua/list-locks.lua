@@ -11,10 +11,10 @@
 --        rows  {key, kind, capacity, used, holders, waiters, fence, then for the first lease to expire:
 --               SHA-1 of the attempt or "", expiry, fence, mode, metadata, renewed at or 0, ...}
 --@plain
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')
-local Listing = require('locks.listing')
+local Listing = require('locks.list-holders')
 local Lock = require('locks.lock')
 local Queue = require('locks.queue')
 

@@ -1,7 +1,7 @@
 -- Reads this server's quorum membership. On request, admits the server so it can vote, either for the first
 -- time or after recovery.
 --
--- KEYS   1 the membership (lib/membership.lua)
+-- KEYS   1 the membership (lib/quorum-membership.lua)
 -- ARGV   1 epoch to use if recovery starts
 --        2 recovery duration in ms
 --        3 "lossy" or "durable": whether a restart can lose data
@@ -12,8 +12,8 @@
 --
 -- Atomic because the first client to detect data loss must record it, and no other epoch may start before the
 -- server votes.
-local Clock = require('locks.clock')
-local Membership = require('locks.membership')
+local Clock = require('locks.server-clock')
+local Membership = require('locks.quorum-membership')
 
 local client = { new_epoch = ARGV[1], recovery_ms = tonumber(ARGV[2]), restarts = ARGV[3] }
 local epoch_to_admit, min_fence = ARGV[4], ARGV[5]

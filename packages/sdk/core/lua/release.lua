@@ -8,10 +8,10 @@
 --        {"newer", index}: the script stopped at this lock and released only the earlier ones
 --
 -- Atomic because the owner check, the removal, and the next grant must see the same holder.
-local FastPath = require('locks.fast-path')
-local Limits = require('locks.limits')
+local FastPath = require('locks.uncontended-mutex-path')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Release = require('locks.release')
 
 local attempt, owner = ARGV[1], ARGV[2]

@@ -9,7 +9,7 @@
 --
 -- Atomic because it also grants the lock to waiters that now fit.
 --@acknowledged resized
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Lock = require('locks.lock')

@@ -2,7 +2,7 @@
 -- free. A vote is a mutex lease on this server.
 --
 -- KEYS   five keys per lock (lib/lock.lua); the attempt's and the try's cancellation keys
---        (lib/attempts.lua); last, the membership (lib/membership.lua)
+--        (lib/ended-attempts.lua); last, the membership (lib/quorum-membership.lua)
 -- ARGV   1 queue entry (lib/waiter.lua), the same for all locks, with the try's owner (lib/try-owners.lua)
 --        2 epoch to use if recovery starts
 --        3 recovery duration in ms
@@ -15,14 +15,14 @@
 --
 -- Atomic because the server must not lose its data between the membership check and the vote.
 --@acknowledged voted
-local Attempts = require('locks.attempts')
-local Clock = require('locks.clock')
+local Attempts = require('locks.ended-attempts')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
-local Membership = require('locks.membership')
+local Membership = require('locks.quorum-membership')
 local TryOwners = require('locks.try-owners')
 local Waiter = require('locks.waiter')
 

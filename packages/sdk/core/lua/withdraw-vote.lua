@@ -1,6 +1,6 @@
 -- Withdraws this server's vote and blocks any late request for it.
 --
--- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/attempts.lua):
+-- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/ended-attempts.lua):
 --          for "final", the attempt's key
 --          for "try", the keys of the try and of its mark (lib/try-owners.lua)
 -- ARGV   1 attempt
@@ -12,11 +12,11 @@
 --         -1: a newer version wrote the record
 --
 -- Atomic because the vote must not be granted between the check and the cancellation.
-local Attempts = require('locks.attempts')
+local Attempts = require('locks.ended-attempts')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
 local Recent = require('locks.recent-attempts')
 local TryOwners = require('locks.try-owners')

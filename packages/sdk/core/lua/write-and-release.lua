@@ -16,7 +16,7 @@
 -- Atomic because another client could otherwise read or write between the checks and the write.
 --@acknowledged written
 local Form = require('locks.delimited')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Value = require('locks.value')
 local WriteOnce = require('locks.write-once')
 

@@ -1,7 +1,7 @@
 -- Records the quorum's chosen fencing tokens for the try that has this server's vote. All later tokens for
 -- these locks will be higher.
 --
--- KEYS   five keys per lock (lib/lock.lua); last, the membership (lib/membership.lua)
+-- KEYS   five keys per lock (lib/lock.lua); last, the membership (lib/quorum-membership.lua)
 -- ARGV   1 attempt
 --        2 the try's owner
 --        3 "lossy" or "durable": whether a restart can lose data
@@ -13,11 +13,11 @@
 -- Atomic because a token is valid only if it was written while the try had the vote and no higher token
 -- existed.
 --@acknowledged raised
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
-local Membership = require('locks.membership')
-local Save = require('locks.save')
+local Membership = require('locks.quorum-membership')
+local Save = require('locks.save-record')
 
 local attempt, owner, restarts = ARGV[1], ARGV[2], ARGV[3]
 local fences = { unpack(ARGV, 4) }

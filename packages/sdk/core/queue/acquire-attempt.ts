@@ -1,15 +1,15 @@
 import { type Deadline, elapsedMs, type Instant, instant, msUntil, requestTimeoutMs } from "../clock.ts";
+import { type AttemptTerms, type Claim, randomToken, type Target } from "../commands/attempt-types.ts";
+import type { AcquireReply } from "../commands/decode-replies.ts";
 import type { AcquireMode } from "../commands/lease-commands.ts";
-import type { AcquireReply } from "../commands/replies.ts";
-import { type AttemptTerms, type Claim, randomToken, type Target } from "../commands/target.ts";
 import { attemptEndedError, HoldfastError, UnacknowledgedError } from "../errors.ts";
 import { notify } from "../events.ts";
-import type { ParsedOptions } from "../lease/options.ts";
+import type { ParsedOptions } from "../lease/acquire-options.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { AcquireCall } from "./acquire-call.ts";
-import type { WaitContext } from "./context.ts";
-import { ensureFullTtl, type Grant } from "./grant.ts";
+import { ensureFullTtl, type Grant } from "./ensure-full-ttl.ts";
 import { createServerClock, type ServerClock } from "./server-clock.ts";
+import type { WaitContext } from "./wait-context.ts";
 
 /**
  * How long to keep retrying the cancel request for a wait with no time limit. Such a wait's queue entry never expires.

@@ -1,11 +1,11 @@
+import { MIN_CLAIM_MS } from "../argument-limits.ts";
 import { elapsedMs, type Instant, instant } from "../clock.ts";
-import type { Busy } from "../commands/replies.ts";
+import type { Busy } from "../commands/decode-replies.ts";
 import { type HoldfastError, LockTimeoutError, recaptureStack, timeoutAdvice } from "../errors.ts";
-import type { ParsedOptions } from "../lease/options.ts";
-import { MIN_CLAIM_MS } from "../limits.ts";
+import type { ParsedOptions } from "../lease/acquire-options.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { WaitContext } from "./context.ts";
 import { OutageDetector } from "./outage-detector.ts";
+import type { WaitContext } from "./wait-context.ts";
 
 export interface BusyReply extends Busy {
   readonly name: string;

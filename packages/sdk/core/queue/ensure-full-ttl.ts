@@ -1,5 +1,5 @@
 import { type Deadline, elapsedMs, type Instant, leaseValidityMs, msUntil } from "../clock.ts";
-import type { Claim } from "../commands/target.ts";
+import type { Claim } from "../commands/attempt-types.ts";
 import { expiredEarlyMessage, HoldfastError, MissedLeaseError } from "../errors.ts";
 import { combineReplies, type ExtendContext, extendNames } from "../lease/extend.ts";
 import { FULL_TTL_FRACTION, typicalGrantDelayMs } from "../lease/lease-info.ts";

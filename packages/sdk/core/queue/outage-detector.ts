@@ -1,5 +1,5 @@
 import { HoldfastError } from "../errors.ts";
-import type { WaitContext } from "./context.ts";
+import type { WaitContext } from "./wait-context.ts";
 
 type OutageContext = Pick<WaitContext, "clock" | "health">;
 

@@ -1,5 +1,5 @@
 import { type Clock, leaseValidityMs } from "../clock.ts";
-import type { Attempt } from "./attempt.ts";
+import type { Attempt } from "./acquire-attempt.ts";
 import {
   type PollSchedule,
   type QueueState,

@@ -1,7 +1,7 @@
 import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { RunInAsyncContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
-import { createInbox, type WakeUpInbox } from "./inbox.ts";
+import { createInbox, type WakeUpInbox } from "./wake-up-inbox.ts";
 import { decodeWakeUp, POLL_WAKE_UP } from "./wake-up-message.ts";
 
 /**

@@ -1,11 +1,11 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
-import { Ballot, type Voter } from "./ballot.ts";
 import { failedVoteOutcome, type Outcome } from "./failed-vote.ts";
-import { findRepeatedValue, nthLargest } from "./majority.ts";
+import { findRepeatedValue, nthLargest } from "./majority-math.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
-import { createRound } from "./round.ts";
+import { createRound } from "./request-round.ts";
 import { type VoteCandidate, type VoteResult, withdrawVote } from "./vote.ts";
+import { Ballot, type Voter } from "./vote-collector.ts";
 
 /**
  * Tries once to acquire locks on a majority of nodes. Voting works as in Redlock (redis.io, "Distributed Locks with

@@ -1,9 +1,9 @@
 import type { RunOptions } from "../store/store.ts";
-import { nthLargest } from "./majority.ts";
+import { nthLargest } from "./majority-math.ts";
 import type { NodeError } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
-import { createRound } from "./round.ts";
+import { createRound } from "./request-round.ts";
 
 export interface QuorumRequest {
   /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */

@@ -1,10 +1,10 @@
-import { type Claim, UNQUEUED_TERMS } from "../commands/target.ts";
+import { type Claim, UNQUEUED_TERMS } from "../commands/attempt-types.ts";
 import type { RunOptions } from "../store/store.ts";
-import { collectReplies } from "./collect-replies.ts";
+import { collectReplies } from "./collect-majority-replies.ts";
 import { checkRecordVersions, noMajorityError } from "./node-errors.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
-import { createRound } from "./round.ts";
+import { createRound } from "./request-round.ts";
 import { toAttemptClaim } from "./try-acquire.ts";
 import { proposeFence, requestVote } from "./vote.ts";
 

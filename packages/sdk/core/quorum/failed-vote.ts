@@ -1,5 +1,5 @@
-import type { AcquireAllReply } from "../commands/replies.ts";
-import { groupBy } from "../commands/slots.ts";
+import { groupBy } from "../commands/cluster-slots.ts";
+import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import type { VoteResult } from "./vote.ts";

@@ -1,12 +1,12 @@
-import { MIN_TTL_MS } from "../limits.ts";
-import { checkNamespace } from "../names.ts";
+import { MIN_TTL_MS } from "../argument-limits.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
 import type { Store } from "../store/store.ts";
-import { checkKnown } from "../validate.ts";
-import { readMembership } from "./membership.ts";
+import { checkKnown } from "../validate-arguments.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
+import { readMembership } from "./node-membership.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { sendToAll } from "./round.ts";
+import { sendToAll } from "./request-round.ts";
 
 /** Options for `foundQuorum`. Here, `nodeTimeoutMs` is 5,000 by default. */
 export interface FoundingOptions

@@ -1,6 +1,6 @@
 import { checkReadable } from "../commands/script-caller.ts";
 import { HoldfastError, invalid, OutageError, REFUSAL_REASONS } from "../errors.ts";
-import { requestFailedMessage } from "../store/redact.ts";
+import { requestFailedMessage } from "../store/redact-secrets.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Explains why a node gave no usable response. The message starts with the node's label. */

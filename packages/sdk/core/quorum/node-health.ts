@@ -1,7 +1,7 @@
 import type { RunOptions } from "../store/store.ts";
-import { readMembership } from "./membership.ts";
+import { readMembership } from "./node-membership.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAll } from "./round.ts";
+import { sendToAll } from "./request-round.ts";
 
 /**
  * A quorum node's state: `voting` (healthy), `barred` (new or recovering, and not yet voting), `silent` (unresponsive),

@@ -1,9 +1,9 @@
-import { decodeInteger, decodeList, decodeString } from "../commands/replies.ts";
+import { decodeInteger, decodeList, decodeString } from "../commands/decode-replies.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { membershipScript } from "../commands/scripts.generated.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRound, sendToAll } from "./round.ts";
+import { createRound, sendToAll } from "./request-round.ts";
 
 interface NodeMembership {
   /** Changes whenever the node may have lost data. */

@@ -1,9 +1,9 @@
+import { DAY_MS, MIN_TTL_MS } from "../argument-limits.ts";
 import { type Clock, checkClock, MAX_TIMER_MS, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
-import { DAY_MS, MIN_TTL_MS } from "../limits.ts";
-import { checkNamespace } from "../names.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
 import type { Store } from "../store/store.ts";
-import { checkFlag, checkKnown, checkMs } from "../validate.ts";
+import { checkFlag, checkKnown, checkMs } from "../validate-arguments.ts";
 
 /** Quorum options. All clients must use the same values, except for `labels`, `clock`, and `waitUntil`. */
 export interface QuorumOptions {

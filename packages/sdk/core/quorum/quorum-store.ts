@@ -1,14 +1,14 @@
-import type { CommandStore } from "../commands/command-store.ts";
-import { checkNamespace } from "../names.ts";
+import type { CommandStore } from "../commands/scriptless-store.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { checkKnown, checkSignal } from "../validate.ts";
-import { createCommandRunner, type QuorumScript, quorumCommands } from "./commands.ts";
-import { type NodeHealth, readHealth } from "./health.ts";
+import { checkKnown, checkSignal } from "../validate-arguments.ts";
 import { listQuorumLocks } from "./inspect.ts";
+import { createCommandRunner, type QuorumScript, quorumCommands } from "./lock-commands.ts";
+import { type NodeHealth, readHealth } from "./node-health.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { scan } from "./scan.ts";
-import { emulateScript } from "./script-calls.ts";
+import { scan } from "./scan-lock-keys.ts";
+import { emulateScript } from "./script-emulation.ts";
 
 /** Options for a quorum's `health` method. */
 export interface HealthOptions {

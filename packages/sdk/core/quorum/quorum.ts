@@ -1,8 +1,8 @@
-import { createBackgroundRunner, type RunInBackground } from "../background.ts";
+import { createBackgroundRunner, type RunInBackground } from "../background-work.ts";
 import type { Instant } from "../clock.ts";
+import { randomToken } from "../commands/attempt-types.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
-import { randomToken } from "../commands/target.ts";
 import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";
 import { parseOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";

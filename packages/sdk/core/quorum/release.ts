@@ -1,9 +1,9 @@
-import type { Claim } from "../commands/target.ts";
+import type { Claim } from "../commands/attempt-types.ts";
 import type { RunOptions } from "../store/store.ts";
-import { collectReplies, type QuorumRequest } from "./collect-replies.ts";
+import { collectReplies, type QuorumRequest } from "./collect-majority-replies.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAll } from "./round.ts";
+import { sendToAll } from "./request-round.ts";
 import { withdrawVote } from "./vote.ts";
 
 /**

@@ -1,10 +1,10 @@
 import { scanKeys } from "../commands/list-keys.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
-import { parseLockName } from "../names.ts";
+import { parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
-import { createRound, type SendToNode } from "./round.ts";
+import { createRound, type SendToNode } from "./request-round.ts";
 
 interface ScanPosition {
   readonly index: number;

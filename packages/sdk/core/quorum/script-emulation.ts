@@ -1,10 +1,10 @@
+import { type AttemptTerms, mutex, type Target, UNQUEUED_TERMS } from "../commands/attempt-types.ts";
+import { decodeMetadata } from "../commands/decode-replies.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
-import { decodeMetadata } from "../commands/replies.ts";
-import { type AttemptTerms, mutex, type Target, UNQUEUED_TERMS } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
-import { KEYS_PER_NAME, parseLockName } from "../names.ts";
+import { KEYS_PER_NAME, parseLockName } from "../lock-names-and-keys.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { quorumCommands } from "./commands.ts";
+import { quorumCommands } from "./lock-commands.ts";
 import type { Quorum } from "./quorum.ts";
 
 // Normally the SDK calls the quorum's commands directly. A store wrapper that forwards only `run` hides those commands,

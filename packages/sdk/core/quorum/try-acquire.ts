@@ -1,6 +1,6 @@
 import { randomFraction } from "../clock.ts";
-import type { AcquireAllReply } from "../commands/replies.ts";
-import type { AttemptTerms, Claim } from "../commands/target.ts";
+import type { AttemptTerms, Claim } from "../commands/attempt-types.ts";
+import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { RunOptions } from "../store/store.ts";
 import { acquireMajority } from "./acquire-majority.ts";
 import type { Quorum, QuorumClient } from "./quorum.ts";

@@ -1,10 +1,10 @@
 import { elapsedMs, type Instant, instant } from "../clock.ts";
-import { groupBy } from "../commands/slots.ts";
+import { groupBy } from "../commands/cluster-slots.ts";
 import type { RunOptions } from "../store/store.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRound, type RequestRound } from "./round.ts";
+import { createRound, type RequestRound } from "./request-round.ts";
 import { raiseFences, requestVote, type Vote, type VoteCandidate, type VoteResult } from "./vote.ts";
 
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };

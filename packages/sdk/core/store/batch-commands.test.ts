@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
 import { batchRequests } from "./batch-commands.ts";
-import type { SendOutcome } from "./replies.ts";
+import type { SendOutcome } from "./command-replies.ts";
 
 let clock: CountingClock;
 beforeEach(() => {

@@ -1,9 +1,9 @@
-import { onAbort } from "../abort.ts";
+import { onAbort } from "../abort-signals.ts";
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { notify } from "../events.ts";
 import { isWorkerd } from "../request-scope.ts";
-import type { SendCommands, SendOutcome } from "./replies.ts";
+import type { SendCommands, SendOutcome } from "./command-replies.ts";
 import { rejectsAllCommands } from "./server-error.ts";
 
 /** Each concurrent request needs its own connection, and file descriptors are limited. */

@@ -9,10 +9,11 @@ import {
 } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
-import { checkKnown, checkMs } from "../validate.ts";
-import { type AcksOptions, parseAcks, type ReplicaAcks } from "./acks.ts";
+import { checkKnown, checkMs } from "../validate-arguments.ts";
 import { batchRequests } from "./batch-commands.ts";
-import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
+import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./command-replies.ts";
+import { type AcksOptions, parseAcks, type ReplicaAcks } from "./replica-acks.ts";
+import { withTimeLimit } from "./request-timeout.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
 import { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";
 import { runScript } from "./script-runner.ts";
@@ -20,7 +21,6 @@ import { combineOutcomes, serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Store } from "./store.ts";
 import { createSubscribe, type Listen } from "./subscribe.ts";
-import { withTimeLimit } from "./time-limit.ts";
 
 /**
  * Sends commands to a server and returns its replies. `createStore` adds the behavior common to all stores: retries,

@@ -1,12 +1,16 @@
 import { type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
-import { type AcksOptions, parseAcks, type ReplicaAcks } from "./acks.ts";
-import type { CommandReply as AnyReply, NextCommand } from "./replies.ts";
+import type { CommandReply as AnyReply, NextCommand } from "./command-replies.ts";
+import { type AcksOptions, parseAcks, type ReplicaAcks } from "./replica-acks.ts";
+import { withTimeLimit } from "./request-timeout.ts";
 import type { TryFailure as Failure } from "./retry.ts";
 import { runScript, type ScriptServer } from "./script-runner.ts";
 import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
-import { withTimeLimit } from "./time-limit.ts";
 
+export type {
+  /** @deprecated Use `SendOutcome`. */
+  SendOutcome as Heard,
+} from "./command-replies.ts";
 // Deprecated exports of `holdfast` and `holdfast/store`: custom store helpers that predate `createStore`.
 export {
   /** @deprecated Use `createStore` from `holdfast/store`. */
@@ -20,10 +24,6 @@ export {
   /** @deprecated Import it from `holdfast/store`. */
   retryAfterMs,
 } from "./http-request.ts";
-export type {
-  /** @deprecated Use `SendOutcome`. */
-  SendOutcome as Heard,
-} from "./replies.ts";
 export {
   /** @deprecated Import it from `holdfast/store`. */
   withRetries,

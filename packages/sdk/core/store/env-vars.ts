@@ -1,6 +1,6 @@
 import { invalid } from "../errors.ts";
-import { isNamespace, NAMESPACE_RULE } from "../names.ts";
-import { readVariable, variableNames } from "../platform.ts";
+import { isNamespace, NAMESPACE_RULE } from "../lock-names-and-keys.ts";
+import { readVariable, variableNames } from "../platform-and-env.ts";
 
 // Resolves the database and namespace from environment variables. The SDK, CLI, and service share this code because
 // processes that disagreed on either could hold the same lock concurrently.

@@ -1,5 +1,5 @@
-import { processEnv, readVariable } from "../platform.ts";
-import { MIN_SECRET_LENGTH, safeErrorMessage, withExplanation } from "./redact.ts";
+import { processEnv, readVariable } from "../platform-and-env.ts";
+import { MIN_SECRET_LENGTH, safeErrorMessage, withExplanation } from "./redact-secrets.ts";
 import type { TryFailure } from "./retry.ts";
 
 /** Messages of a `TypeError` caused by a bug. `fetch` uses the same class for network failures. */

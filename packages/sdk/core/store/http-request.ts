@@ -1,9 +1,9 @@
 import type { Clock } from "../clock.ts";
 import { invalid } from "../errors.ts";
 import { fetchFailure, networkFailure } from "./fetch-failure.ts";
+import { withTimeLimit } from "./request-timeout.ts";
 import type { TryFailure } from "./retry.ts";
 import type { RunOptions } from "./store.ts";
-import { withTimeLimit } from "./time-limit.ts";
 
 /** A complete HTTP response. */
 export interface Answer {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { noDatabaseError } from "./not-configured.ts";
+import { noDatabaseError } from "./missing-config-errors.ts";
 
 it("the missing database error suggests the env option in Deno without `process`, unless env was passed", () => {
   vi.stubGlobal("Deno", {}).stubGlobal("process", undefined);

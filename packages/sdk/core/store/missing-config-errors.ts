@@ -6,7 +6,7 @@ import {
   processEnv,
   readVariable,
   variableNames,
-} from "../platform.ts";
+} from "../platform-and-env.ts";
 import { isHttpUrl, UPSTASH_VARIABLES } from "./env-vars.ts";
 
 const SETUP_ADVICE: Readonly<Record<Platform, string>> = {

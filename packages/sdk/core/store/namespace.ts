@@ -1,7 +1,7 @@
-import { checkNamespace } from "../names.ts";
-import { processEnv } from "../platform.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
+import { processEnv } from "../platform-and-env.ts";
 import { isWorkerd } from "../request-scope.ts";
-import { warnOnce } from "../warn.ts";
+import { warnOnce } from "../warn-once.ts";
 import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./env-vars.ts";
 import type { Store } from "./store.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { redact } from "./redact.ts";
+import { redact } from "./redact-secrets.ts";
 
 const OWNER = "Xq3vB_7kLm9-ZpR2sTuVw0";
 const SENT = ["shop:{a}", `order-4711 ${OWNER} 30000`, '{"iban":"DE89370400440532"}'];

@@ -1,4 +1,4 @@
-import type { SendOutcome } from "./replies.ts";
+import type { SendOutcome } from "./command-replies.ts";
 
 const WORD_PATTERN = /[\p{L}\p{N}_-]+/gu;
 const MAX_MESSAGE_LENGTH = 200;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { acquireScript } from "../commands/scripts.generated.ts";
 import type { StoreNotice } from "../events.ts";
-import type { AcksOptions } from "./acks.ts";
+import type { AcksOptions } from "./replica-acks.ts";
 import { restStore } from "./rest-store.ts";
 import type { RunOptions } from "./store.ts";
 

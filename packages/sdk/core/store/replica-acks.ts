@@ -1,6 +1,6 @@
 import { HoldfastError, invalid, UnacknowledgedError } from "../errors.ts";
-import { checkFlag, checkKnown, checkMs, checkWhole } from "../validate.ts";
-import type { CommandReply, NextCommand, SendCommand } from "./replies.ts";
+import { checkFlag, checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
+import type { CommandReply, NextCommand, SendCommand } from "./command-replies.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Subscribe } from "./store.ts";

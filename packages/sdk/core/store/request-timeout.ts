@@ -1,8 +1,8 @@
 import { type Clock, raceTimeout } from "../clock.ts";
 import { millisecondsHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
+import { isWorkerClock, wasClockBehind } from "./process-stalls.ts";
 import type { TryFailure } from "./retry.ts";
-import { isWorkerClock, wasClockBehind } from "./stall-time.ts";
 import type { RunOptions } from "./store.ts";
 
 /**

@@ -1,9 +1,9 @@
 import { perRequest } from "../request-scope.ts";
-import { UPSTASH_URL_PATTERN } from "./credentials.ts";
+import type { CommandReply } from "./command-replies.ts";
 import { postRequest } from "./http-request.ts";
-import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
 import { type Listen, NoStreamsError } from "./subscribe.ts";
+import { UPSTASH_URL_PATTERN } from "./validate-credentials.ts";
 
 /** Maximum concurrent streams per store, each with its own connection. Additional waiters poll. */
 const MAX_STREAMS = 500;

@@ -1,8 +1,9 @@
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import { processEnv } from "../platform.ts";
-import { checkKnown } from "../validate.ts";
+import { processEnv } from "../platform-and-env.ts";
+import { checkKnown } from "../validate-arguments.ts";
 import { describeCloudflareError, isOutageStatus } from "./cloudflare-error.ts";
+import type { SendOutcome } from "./command-replies.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
@@ -11,17 +12,16 @@ import {
   storeFromTransport,
   type Transport,
 } from "./create-store.ts";
-import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./http-request.ts";
-import { noDatabaseError, notConfiguredError } from "./not-configured.ts";
-import { redactToken, withExplanation } from "./redact.ts";
-import type { SendOutcome } from "./replies.ts";
+import { noDatabaseError, notConfiguredError } from "./missing-config-errors.ts";
+import { redactToken, withExplanation } from "./redact-secrets.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { isDatabaseStoppedError, isQuotaError, safeServerMessage } from "./server-error.ts";
 import { traitsOf } from "./server-traits.ts";
 import type { Store } from "./store.ts";
+import { checkToken, checkUrl } from "./validate-credentials.ts";
 
 /** Options for `restStore`. */
 export interface RestStoreOptions extends StoreTiming {

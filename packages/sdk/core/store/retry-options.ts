@@ -1,5 +1,5 @@
 import { MAX_TIMER_MS, requestTimeoutMs } from "../clock.ts";
-import { checkKnown, checkMs, checkWhole } from "../validate.ts";
+import { checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
 import { LAST_TRY_RESERVE_MS, type RetrySchedule } from "./retry-schedule.ts";
 import type { RunOptions } from "./store.ts";
 

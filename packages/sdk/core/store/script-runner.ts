@@ -1,11 +1,11 @@
 import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
-import type { ReplicaAcks } from "./acks.ts";
-import type { NextCommand, ReplyPair } from "./replies.ts";
-import { type PendingLoads, ScriptLoadCoordinator } from "./script-loading.ts";
+import type { NextCommand, ReplyPair } from "./command-replies.ts";
+import { activeElapsedMs, excludeStall } from "./process-stalls.ts";
+import type { ReplicaAcks } from "./replica-acks.ts";
+import { type PendingLoads, ScriptLoadCoordinator } from "./script-load-coordinator.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
-import { activeElapsedMs, excludeStall } from "./stall-time.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 
 export interface ScriptServer {

@@ -6,8 +6,8 @@ import {
   type RefusalReason,
   UnacknowledgedError,
 } from "../errors.ts";
-import { redact } from "./redact.ts";
-import { isQueuedReply, type ReplyPair, type SendOutcome } from "./replies.ts";
+import { isQueuedReply, type ReplyPair, type SendOutcome } from "./command-replies.ts";
+import { redact } from "./redact-secrets.ts";
 import type { TryOutcome } from "./retry.ts";
 
 interface ErrorRule {

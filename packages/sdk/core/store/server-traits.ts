@@ -1,4 +1,4 @@
-import { UPSTASH_URL_PATTERN } from "./credentials.ts";
+import { UPSTASH_URL_PATTERN } from "./validate-credentials.ts";
 
 /** A server's known capabilities and state. Stores on one server can share this. */
 export interface ServerTraits {

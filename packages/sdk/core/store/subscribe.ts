@@ -1,4 +1,4 @@
-import { onAbort } from "../abort.ts";
+import { onAbort } from "../abort-signals.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Subscribe } from "./store.ts";

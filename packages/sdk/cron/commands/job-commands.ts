@@ -1,7 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import { checkNamespace } from "../../core/names.ts";
+import { checkNamespace } from "../../core/lock-names-and-keys.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
-import { jobKeys, taskKeys } from "../../runs/commands/keys.ts";
 import {
   type DecodedJob,
   decodeBegin,
@@ -10,15 +9,16 @@ import {
   decodeReopen,
   isUnlisted,
   newerFormatError,
-} from "../../runs/commands/replies.ts";
+} from "../../runs/commands/decode-replies.ts";
+import { jobKeys, taskKeys } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
-import { listingRetentionMs } from "../schedule/retention.ts";
-import { beginArguments, finishArguments } from "./arguments.ts";
+import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList, jobExists } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
 import { createJobReader, type JobReader } from "./job-reader.ts";
+import { beginArguments, finishArguments } from "./script-arguments.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**

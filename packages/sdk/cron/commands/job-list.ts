@@ -1,18 +1,18 @@
-import { decodeStrings } from "../../core/commands/replies.ts";
+import { decodeStrings } from "../../core/commands/decode-replies.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
-import { decodeName, encodeName } from "../../core/names.ts";
-import { failedRunsKey, jobListKeys } from "../../runs/commands/keys.ts";
-import type { DecodedJob } from "../../runs/commands/replies.ts";
+import { decodeName, encodeName } from "../../core/lock-names-and-keys.ts";
+import type { DecodedJob } from "../../runs/commands/decode-replies.ts";
+import { failedRunsKey, jobListKeys } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
-import { listingRetentionMs } from "../schedule/retention.ts";
-import type { OccurrenceTask } from "./arguments.ts";
+import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobReader } from "./job-reader.ts";
 import { scanLegacyJobs } from "./legacy.ts";
+import type { OccurrenceTask } from "./script-arguments.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** After a run adds its job to the job list, later runs skip that write for this long. See lib/start.lua. */
+/** After a run adds its job to the job list, later runs skip that write for this long. See lib/record-attempt-start.lua. */
 const RELIST_INTERVAL_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const LIST_WRITE_TIMEOUT_MS = 2000;

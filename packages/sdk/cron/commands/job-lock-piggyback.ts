@@ -1,16 +1,16 @@
-import { isCommandStore } from "../../core/commands/command-store.ts";
-import { createPiggybackRunner } from "../../core/commands/piggyback.ts";
+import { createPiggybackRunner } from "../../core/commands/piggyback-scripts.ts";
+import { isCommandStore } from "../../core/commands/scriptless-store.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
-import { decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
-import type { CombinedJobCommands, CombinedJobStore } from "../../runs/commands/combined-job-commands.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
-import { taskKeys } from "../../runs/commands/keys.ts";
-import { decodeBegin, isUnlisted } from "../../runs/commands/replies.ts";
+import { decodeBegin, isUnlisted } from "../../runs/commands/decode-replies.ts";
+import type { CombinedJobCommands, CombinedJobStore } from "../../runs/commands/piggyback-job-commands.ts";
+import { decodeFinishWithRelease } from "../../runs/commands/piggyback-task-commands.ts";
+import { taskKeys } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
-import { listingRetentionMs } from "../schedule/retention.ts";
-import { beginArguments, finishArguments } from "./arguments.ts";
+import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList } from "./job-list.ts";
+import { beginArguments, finishArguments } from "./script-arguments.ts";
 import {
   acquireAndBeginJobScript,
   finishAndReleaseJobScript,

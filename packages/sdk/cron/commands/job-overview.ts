@@ -1,8 +1,8 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import type { DecodedJob } from "../../runs/commands/replies.ts";
+import type { DecodedJob } from "../../runs/commands/decode-replies.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
-import { TASK_LIMITS } from "../../runs/validate.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { createJobList } from "./job-list.ts";
 import { createJobReader } from "./job-reader.ts";
 

@@ -1,6 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import { jobKeys, jobLockName } from "../../runs/commands/keys.ts";
-import { type DecodedJob, type DecodedTask, decodeHistories } from "../../runs/commands/replies.ts";
+import { type DecodedJob, type DecodedTask, decodeHistories } from "../../runs/commands/decode-replies.ts";
+import { jobKeys, jobLockName } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import {

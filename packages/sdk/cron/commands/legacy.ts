@@ -1,7 +1,7 @@
 import { scanKeys } from "../../core/commands/list-keys.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
-import { jobKeyPattern, parseJobKey } from "../../runs/commands/keys.ts";
-import { TASK_LIMITS } from "../../runs/validate.ts";
+import { jobKeyPattern, parseJobKey } from "../../runs/commands/redis-key-names.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 
 // Prerelease 1 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
 

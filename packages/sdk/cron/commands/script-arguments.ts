@@ -1,6 +1,6 @@
-import type { RunDetails } from "../../runs/commands/replies.ts";
+import type { RunDetails } from "../../runs/commands/decode-replies.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../runs/commands/task-commands.ts";
-import { listingRetentionMs } from "../schedule/retention.ts";
+import { listingRetentionMs } from "../schedule/retention-periods.ts";
 
 export type OccurrenceTask = Extract<Task, { job: string }>;
 

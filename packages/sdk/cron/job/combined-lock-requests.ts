@@ -1,14 +1,14 @@
-import { detectCrossSlot, hasOneSlot } from "../../core/commands/slots.ts";
+import { detectCrossSlot, hasOneSlot } from "../../core/commands/cluster-slots.ts";
 import type { RunOptions } from "../../core/index.ts";
-import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined-requests.ts";
-import type { TaskPlan } from "../../runs/attempt/plan.ts";
-import { attemptFields, type SendFinish } from "../../runs/attempt/record.ts";
-import { type StartSuccess, unknownStateError } from "../../runs/attempt/start.ts";
-import type { CombinedJobCommands, DeliveryStartReply } from "../../runs/commands/combined-job-commands.ts";
+import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/piggyback-on-lock.ts";
+import { attemptFields, type SendFinish } from "../../runs/attempt/record-outcome.ts";
+import { type StartSuccess, unknownStateError } from "../../runs/attempt/start-requests.ts";
+import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
+import type { OwnDatabase, RunsClientContext } from "../../runs/client-context.ts";
+import type { CombinedJobCommands, DeliveryStartReply } from "../../runs/commands/piggyback-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
-import type { OwnDatabase, RunsClientContext } from "../../runs/context.ts";
 import { isUnsupportedCommand } from "./legacy.ts";
-import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
+import { type JobRequests, needsLock, separateRequests } from "./separate-lock-requests.ts";
 
 /**
  * Sends `begin` in the same request as `acquire`, and `finish` in the same request as `release`. When the call waits

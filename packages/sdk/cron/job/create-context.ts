@@ -1,9 +1,9 @@
-import { findPiggybackDatabase } from "../../runs/attempt/combined-requests.ts";
-import { createStoreContext, type StoreContextOptions } from "../../runs/context.ts";
-import { combinedJobCommands, supportsCombinedJobs } from "../commands/combined-commands.ts";
+import { findPiggybackDatabase } from "../../runs/attempt/piggyback-on-lock.ts";
+import { createStoreContext, type StoreContextOptions } from "../../runs/client-context.ts";
 import { jobCommands } from "../commands/job-commands.ts";
-import { combinedRequests } from "./combined-requests.ts";
-import type { JobContext } from "./requests.ts";
+import { combinedJobCommands, supportsCombinedJobs } from "../commands/job-lock-piggyback.ts";
+import { combinedRequests } from "./combined-lock-requests.ts";
+import type { JobContext } from "./separate-lock-requests.ts";
 
 /** Options for `createCron`. */
 export interface CronOptions extends StoreContextOptions {}

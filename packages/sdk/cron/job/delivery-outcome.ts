@@ -1,7 +1,7 @@
-import type { TaskRunResult } from "../../runs/attempt/plan.ts";
-import { decodeResult } from "../../runs/results/result.ts";
-import { MINUTE_MS } from "../../runs/validate.ts";
-import type { ParsedRun } from "./parse-run.ts";
+import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
+import { MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import { decodeResult } from "../../runs/results/serialize-result.ts";
+import type { ParsedRun } from "./parse-run-options.ts";
 
 interface OccurrenceIdentity {
   readonly job: string;

@@ -1,11 +1,10 @@
-import { combineSignals } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort-signals.ts";
 import { randomFraction, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { releaseAfterCallback } from "../../core/lease/held-lease.ts";
 import { retryTemporaryErrors } from "../../core/store/retry.ts";
-import { type FailedAttempt, runAttempt } from "../../runs/attempt/attempt.ts";
-import type { Attempt, AttemptResult, TaskPlan, TaskRunResult } from "../../runs/attempt/plan.ts";
+import { type FailedAttempt, runAttempt } from "../../runs/attempt/run-attempt.ts";
 import {
   fingerprintMismatchError,
   leaseOptions,
@@ -13,10 +12,16 @@ import {
   type StartRejection,
   type StartSuccess,
   unknownStateError,
-} from "../../runs/attempt/start.ts";
-import { encodeResult } from "../../runs/results/result.ts";
-import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
-import { type JobContext, type JobRequests, separateRequests, type TryLockResult } from "./requests.ts";
+} from "../../runs/attempt/start-requests.ts";
+import type { Attempt, AttemptResult, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
+import { encodeResult } from "../../runs/results/serialize-result.ts";
+import { ThrownSuccess } from "../../runs/results/thrown-redirect-or-404.ts";
+import {
+  type JobContext,
+  type JobRequests,
+  separateRequests,
+  type TryLockResult,
+} from "./separate-lock-requests.ts";
 
 const MIN_LOCK_WAIT_MS = 500;
 /** How often to poll for the end of a run that holds a different lock. */

@@ -1,20 +1,20 @@
 import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
-import { runTaskCall } from "../../runs/attempt/call.ts";
-import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/plan.ts";
 import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
-import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/start.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/response-rule.ts";
-import type { Missed } from "../status/missed.ts";
-import { findMissedBetween, findMissedForIdRun } from "../status/on-missed.ts";
+import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
+import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/start-requests.ts";
+import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/classify-response.ts";
+import type { Missed } from "../status/missed-runs.ts";
+import { findMissedBetween, findMissedForIdRun } from "../status/on-missed-report.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
-import { executeOccurrence } from "./execute.ts";
+import { type Outcome, toOutcome } from "./delivery-outcome.ts";
+import { executeOccurrence } from "./execute-occurrence.ts";
 import { findLegacyResult } from "./legacy.ts";
-import type { CronRunOptions } from "./options.ts";
-import { type Outcome, toOutcome } from "./outcome.ts";
-import { type ParsedRun, parseCollidingRun, parseRun } from "./parse-run.ts";
-import type { JobContext } from "./requests.ts";
+import { type ParsedRun, parseCollidingRun, parseRun } from "./parse-run-options.ts";
+import type { CronRunOptions } from "./run-options.ts";
+import type { JobContext } from "./separate-lock-requests.ts";
 
 /** The argument passed to a job's function. */
 export interface Run extends Attempt {

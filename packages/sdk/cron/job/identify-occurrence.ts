@@ -1,23 +1,23 @@
 import { invalid } from "../../core/errors.ts";
-import { checkMs } from "../../core/validate.ts";
-import { DAY_MS } from "../../runs/validate.ts";
+import { checkMs } from "../../core/validate-arguments.ts";
+import { DAY_MS } from "../../runs/limits-and-validation.ts";
 import {
   deriveScheduledTime,
   MAX_DEFAULT_SKEW_MS,
   MAX_TYPICAL_DELAY_MS,
   matchScheduledTime,
-} from "../schedule/derive-time.ts";
+} from "../schedule/derive-scheduled-time.ts";
+import { msUntilTimeRepeats } from "../schedule/dst-repeated-hour.ts";
 import {
   intervalJobOccurrence,
   type Occurrence,
   occurrenceAt,
   parseOccurrence,
 } from "../schedule/occurrence.ts";
-import { msUntilTimeRepeats } from "../schedule/repeated-hour.ts";
-import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
+import { parseSchedule, type Schedule } from "../schedule/parse-schedule.ts";
 import { occurrenceInOtherZone } from "../schedule/unknown-time-zone.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
-import type { CronRunOptions } from "./options.ts";
+import type { CronRunOptions } from "./run-options.ts";
 
 export interface IdentifiedDelivery {
   readonly occurrence: Occurrence;

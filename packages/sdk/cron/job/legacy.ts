@@ -1,9 +1,9 @@
 import { hasCode } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
-import type { TaskRunResult } from "../../runs/attempt/plan.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { readTaskRecord } from "../status/history.ts";
-import type { ParsedRun } from "./parse-run.ts";
+import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { readTaskRecord } from "../status/read-run-history.ts";
+import type { ParsedRun } from "./parse-run-options.ts";
 
 /** Durable Objects up to prerelease 6 reject the combined lock and job commands with this message. */
 export function isUnsupportedCommand(error: unknown): boolean {

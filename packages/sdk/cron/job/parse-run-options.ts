@@ -1,9 +1,9 @@
 import { invalid } from "../../core/errors.ts";
-import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/validate.ts";
-import { COMMON_OPTIONS, parseTaskPlan } from "../../runs/attempt/options.ts";
-import type { Backoff, TaskPlan } from "../../runs/attempt/plan.ts";
+import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/validate-arguments.ts";
+import { COMMON_OPTIONS, parseTaskPlan } from "../../runs/attempt/parse-task-options.ts";
 import { JOB_START_RETRY_MS } from "../../runs/attempt/retry-window.ts";
-import { jobLockName, taskLock } from "../../runs/commands/keys.ts";
+import type { Backoff, TaskPlan } from "../../runs/attempt/task-plan.ts";
+import { jobLockName, taskLock } from "../../runs/commands/redis-key-names.ts";
 import {
   checkFunction,
   checkJob,
@@ -12,13 +12,13 @@ import {
   HOUR_MS,
   MINUTE_MS,
   TASK_LIMITS,
-} from "../../runs/validate.ts";
+} from "../../runs/limits-and-validation.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
-import { defaultKeepMs } from "../schedule/retention.ts";
+import { defaultKeepMs } from "../schedule/retention-periods.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { type IdentifiedDelivery, identifyOccurrence } from "./identify-occurrence.ts";
-import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
+import { type CronRunOptions, JOB_OPTIONS } from "./run-options.ts";
 
 const MIN_RETENTION_MS = MINUTE_MS;
 const DEFAULT_ATTEMPTS_PER_CALL = 3;

@@ -1,8 +1,8 @@
 import type { Json } from "../../core/index.ts";
-import type { CommonOptions } from "../../runs/attempt/options.ts";
-import type { Backoff } from "../../runs/attempt/plan.ts";
-import type { ScheduleDialect } from "../schedule/expression.ts";
-import type { Missed } from "../status/missed.ts";
+import type { CommonOptions } from "../../runs/attempt/parse-task-options.ts";
+import type { Backoff } from "../../runs/attempt/task-plan.ts";
+import type { ScheduleDialect } from "../schedule/parse-expression.ts";
+import type { Missed } from "../status/missed-runs.ts";
 
 /** Options for `cron.run` that specify the job, occurrence, and limits. */
 export interface CronRunOptions extends CommonOptions {

@@ -1,13 +1,13 @@
 import type { Lease } from "../../core/index.ts";
-import type { TaskPlan } from "../../runs/attempt/plan.ts";
 import {
   createStartRequests,
   leaseOptions,
   type StartRejection,
   type StartRequests,
-} from "../../runs/attempt/start.ts";
+} from "../../runs/attempt/start-requests.ts";
+import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
 
 export interface TryLockResult {
   /** `null` if the lock is busy. */

@@ -12,10 +12,10 @@
 -- Acquire and begin share a script to save round trips and read the records only once. If it's interrupted
 -- after the grant, a retry gets the same lease.
 --@acknowledged beganWithLock
-local AcquireWith = require('locks.acquire-with')
-local Begin = require('jobs.begin')
-local Calls = require('jobs.calls')
-local Clock = require('locks.clock')
+local AcquireWith = require('locks.acquire-with-piggyback')
+local Begin = require('jobs.begin-attempt')
+local Calls = require('jobs.recent-start-calls')
+local Clock = require('locks.server-clock')
 
 local args = Begin.decode_args(unpack(ARGV, 6))
 local would_queue = ARGV[25] == '1'

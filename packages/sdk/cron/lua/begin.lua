@@ -2,7 +2,7 @@
 -- lock also run this script to find out whether to wait.
 --
 -- KEYS  1 task  2 job  3 run order  4 runs
--- ARGV  see `Begin.decode_args` in lib/begin.lua, which contains the implementation
+-- ARGV  see `Begin.decode_args` in lib/begin-attempt.lua, which contains the implementation
 -- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list,
 --       1 if an earlier attempt was interrupted}
 --       | {"succeeded", now, attempt, end time, 1 if the result is stored, result, result types}
@@ -17,7 +17,7 @@
 -- Atomic so that only one of two concurrent calls starts an attempt. A call that ends here is also added to
 -- the job's history atomically.
 --@acknowledged began
-local Begin = require('jobs.begin')
+local Begin = require('jobs.begin-attempt')
 
 local args = Begin.decode_args(unpack(ARGV))
 

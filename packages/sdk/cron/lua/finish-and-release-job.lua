@@ -8,11 +8,11 @@
 --
 -- Combined to save a round trip. Records are written first because the next holder must see them.
 --@acknowledged recordedWithRelease
-local FastPath = require('locks.fast-path')
-local Finish = require('jobs.finish')
+local FastPath = require('locks.uncontended-mutex-path')
+local Finish = require('jobs.finish-attempt')
 local Form = require('locks.delimited')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Release = require('locks.release')
 
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }

@@ -4,14 +4,14 @@
 -- ARGV  1 runs per job
 -- reply {now, job, ...}, where a job is
 --       {schedule, time zone, succeeded_at, scheduled_since, scheduled_until, failed_at, error,
---       missed_after_ms, succeeded_until (all as in lib/job.lua), then each run's ID and line
---       (lib/runs.lua)}
+--       missed_after_ms, succeeded_until (all as in lib/job-record.lua), then each run's ID and line
+--       (lib/run-history.lua)}
 --       | {"newer"}: the job record uses a newer format
 --
 -- Must be atomic, or a run could be dropped between two of these reads.
-local Clock = require('locks.clock')
-local Job = require('jobs.job')
-local Runs = require('jobs.runs')
+local Clock = require('locks.server-clock')
+local Job = require('jobs.job-record')
+local Runs = require('jobs.run-history')
 
 local run_count = tonumber(ARGV[1])
 local KEYS_PER_JOB = 3

@@ -5,7 +5,7 @@
 --       2 offset
 --       3 count, or -1 for all
 -- reply {scan cursor for unlisted jobs ("0": complete, "": not started), name, ...}
-local Listing = require('jobs.listing')
+local Listing = require('jobs.job-list')
 
 local names_key, scan_key = KEYS[1], KEYS[2]
 local prefix, offset, count = ARGV[1], ARGV[2], ARGV[3]

@@ -5,7 +5,7 @@
 --       | {"newer"}: the job record uses a newer format
 --
 -- Atomic because a newer version could write the record between the check and the delete.
-local Job = require('jobs.job')
+local Job = require('jobs.job-record')
 
 local job = Job.read(KEYS[1], KEYS[2], KEYS[3])
 if not job then return { 'newer' } end

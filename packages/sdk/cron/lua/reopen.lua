@@ -8,11 +8,11 @@
 --
 -- Must be atomic, or an attempt could start midway. The record is kept so that delayed requests are still
 -- rejected.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
-local Job = require('jobs.job')
-local Runs = require('jobs.runs')
-local Task = require('runs.task')
+local Job = require('jobs.job-record')
+local Runs = require('jobs.run-history')
+local Task = require('runs.task-record')
 
 local force = ARGV[1] == '1'
 local abandoned_id = ARGV[2]

@@ -8,7 +8,7 @@
 --
 -- Must be atomic so that the list always has a TTL.
 local Form = require('locks.delimited')
-local Listing = require('jobs.listing')
+local Listing = require('jobs.job-list')
 local Ttl = require('runs.ttl')
 
 local names_key, scan_key = KEYS[1], KEYS[2]

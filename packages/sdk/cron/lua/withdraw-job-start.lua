@@ -8,10 +8,10 @@
 -- reply 1
 --
 -- Must be atomic, or another attempt could start midway.
-local Calls = require('jobs.calls')
-local Finish = require('jobs.finish')
-local Job = require('jobs.job')
-local Task = require('runs.task')
+local Calls = require('jobs.recent-start-calls')
+local Finish = require('jobs.finish-attempt')
+local Job = require('jobs.job-record')
+local Task = require('runs.task-record')
 
 local call_id = ARGV[1]
 local ttl_ms = Task.running_ttl_ms(tonumber(ARGV[2]), tonumber(ARGV[3]))

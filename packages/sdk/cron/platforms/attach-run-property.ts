@@ -1,4 +1,4 @@
-import type { ScheduledRun } from "./handler.ts";
+import type { ScheduledRun } from "./create-invocation-handler.ts";
 
 /** A handler's argument, with the current run added. */
 export type WithRun<T> = T & { readonly run: ScheduledRun };

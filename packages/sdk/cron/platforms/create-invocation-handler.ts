@@ -1,25 +1,25 @@
-import { combineSignals } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort-signals.ts";
 import { invalid } from "../../core/errors.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
-import { checkKnown } from "../../core/validate.ts";
-import { COMMON_OPTIONS } from "../../runs/attempt/options.ts";
-import type { Backoff } from "../../runs/attempt/plan.ts";
-import type { CronEvent } from "../../runs/context.ts";
-import { checkFunction, checkJob, MINUTE_MS } from "../../runs/validate.ts";
-import { type CronOptions, createJobContext } from "../job/context.ts";
+import { checkKnown } from "../../core/validate-arguments.ts";
+import { COMMON_OPTIONS } from "../../runs/attempt/parse-task-options.ts";
+import type { Backoff } from "../../runs/attempt/task-plan.ts";
+import type { CronEvent } from "../../runs/client-context.ts";
+import { checkFunction, checkJob, MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import { type CronOptions, createJobContext } from "../job/create-context.ts";
 import type { DeliveryOrigin } from "../job/delivery-origin.ts";
+import type { Outcome } from "../job/delivery-outcome.ts";
 import { handleDelivery, type Run } from "../job/handle-delivery.ts";
-import { type CronRunOptions, JOB_OPTIONS } from "../job/options.ts";
-import type { Outcome } from "../job/outcome.ts";
-import { parseRun } from "../job/parse-run.ts";
-import type { JobContext } from "../job/requests.ts";
+import { parseRun } from "../job/parse-run-options.ts";
+import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
+import type { JobContext } from "../job/separate-lock-requests.ts";
 import {
   abortBeforeLimit,
   type DeliveryStage,
   maxHoldMsForLimit,
   type TimeLimit,
   waitMsForLimit,
-} from "./time-limit.ts";
+} from "./invocation-time-limit.ts";
 
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** Set by the platform or the wrapper. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseSchedule } from "../schedule/schedule.ts";
+import { parseSchedule } from "../schedule/parse-schedule.ts";
 import { fromDeno } from "./deno.ts";
 import type { DenoSchedule } from "./deno-schedule.ts";
 

@@ -1,4 +1,4 @@
-import type { CronRunOptions } from "../job/options.ts";
+import type { CronRunOptions } from "../job/run-options.ts";
 import { type DenoSchedule, toCronExpression } from "./deno-schedule.ts";
 
 /**

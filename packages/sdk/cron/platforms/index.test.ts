@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { identifyOccurrence } from "../job/identify-occurrence.ts";
-import type { CronRunOptions } from "../job/options.ts";
+import type { CronRunOptions } from "../job/run-options.ts";
 import {
   fromCloudflare,
   fromDeno,

@@ -1,9 +1,9 @@
-import { combineSignals } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
-import { maxHoldWithinBudget, splitRequestBudget } from "../../runs/attempt/budget.ts";
-import type { CommonOptions } from "../../runs/attempt/options.ts";
-import { DAY_MS } from "../../runs/validate.ts";
+import type { CommonOptions } from "../../runs/attempt/parse-task-options.ts";
+import { maxHoldWithinBudget, splitRequestBudget } from "../../runs/attempt/request-budget.ts";
+import { DAY_MS } from "../../runs/limits-and-validation.ts";
 
 /**
  * Time reserved to stop the function and record the result. A short time limit gets a smaller margin, because the work

@@ -1,5 +1,5 @@
-import { findMissingValues } from "../../once/missing-value.ts";
-import { jsonResponse } from "./responses.ts";
+import { findMissingValues } from "../../once/detect-missing-values.ts";
+import { jsonResponse } from "./outcome-responses.ts";
 
 type MaybeJobName = string | null | undefined;
 

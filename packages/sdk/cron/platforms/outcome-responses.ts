@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../core/index.ts";
-import { FailedResponse, isResponse } from "../../runs/results/response-rule.ts";
-import type { Outcome } from "../job/outcome.ts";
+import { FailedResponse, isResponse } from "../../runs/results/classify-response.ts";
+import type { Outcome } from "../job/delivery-outcome.ts";
 
 const SKIP_MESSAGES = {
   running: "it's running elsewhere and may still fail. Retry, or set whenRunning to 'wait'.",

@@ -1,5 +1,5 @@
 import { MAX_TIMER_MS } from "../../core/clock.ts";
-import type { TimeLimit } from "./time-limit.ts";
+import type { TimeLimit } from "./invocation-time-limit.ts";
 
 interface VercelGlobals {
   readonly [requestContext: symbol]: { get?(): { readonly deadline?: string } | undefined } | undefined;

@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
-import type { Schedule } from "./schedule.ts";
+import { HOUR_MS, MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import type { Schedule } from "./parse-schedule.ts";
 import { createScheduledTimes, type ScheduledTimes } from "./scheduled-times.ts";
 
 /** A run that starts later than this was started manually, retried, or fired in another time zone. */

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../runs/validate.ts";
+import { MINUTE_MS } from "../../runs/limits-and-validation.ts";
 
 /** The amounts by which time zones set their clocks back. */
 const CLOCK_SHIFTS_MS = [30 * MINUTE_MS, 60 * MINUTE_MS, 120 * MINUTE_MS];

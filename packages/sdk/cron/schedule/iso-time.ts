@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { normalizeText } from "./normalize.ts";
+import { normalizeText } from "./normalize-text.ts";
 
 const ISO_DATE = /^\d{4}-\d\d-\d\d$/;
 /**

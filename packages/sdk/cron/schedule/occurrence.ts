@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { TASK_LIMITS } from "../../runs/validate.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { parseTime } from "./iso-time.ts";
 
 /** Identifies a run of a job. All deliveries of the run have the same occurrence. */

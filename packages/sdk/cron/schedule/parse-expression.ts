@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
-import { checkOneOf } from "../../runs/validate.ts";
-import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from "./fields.ts";
-import { normalizeText } from "./normalize.ts";
+import { checkOneOf } from "../../runs/limits-and-validation.ts";
+import { normalizeText } from "./normalize-text.ts";
+import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from "./translate-dialect-fields.ts";
 
 /**
  * How to interpret a cron expression.

@@ -8,7 +8,7 @@ import {
   runtimeDialect,
   type ScheduleDialect,
   toCronerExpression,
-} from "./expression.ts";
+} from "./parse-expression.ts";
 import { createScheduledTimes, type ScheduledTimes } from "./scheduled-times.ts";
 import { checkZone } from "./time-zone.ts";
 

@@ -1,6 +1,6 @@
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
-import { DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
-import { parseStoredSchedule, type Schedule, timesBetween } from "./schedule.ts";
+import { DAY_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { parseStoredSchedule, type Schedule, timesBetween } from "./parse-schedule.ts";
 
 const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;
 /** A scheduled job's history is kept at least this long after a run. */

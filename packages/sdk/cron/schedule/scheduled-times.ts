@@ -1,5 +1,5 @@
 import { Cron } from "croner";
-import { DAY_MS } from "../../runs/validate.ts";
+import { DAY_MS } from "../../runs/limits-and-validation.ts";
 
 // Uses croner to compute an expression's scheduled times, in milliseconds since the epoch.
 

@@ -1,7 +1,7 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
-import { deriveTriggerTime } from "./derive-time.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import { deriveTriggerTime } from "./derive-scheduled-time.ts";
 import type { Occurrence } from "./occurrence.ts";
-import { type Schedule, timesBetween } from "./schedule.ts";
+import { type Schedule, timesBetween } from "./parse-schedule.ts";
 
 // Handles calls that pass no time zone, although their scheduler may fire in a zone other than the default. Such calls
 // have relied on this since earlier releases.

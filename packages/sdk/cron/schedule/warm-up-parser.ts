@@ -1,5 +1,5 @@
-import { matchScheduledTime } from "./derive-time.ts";
-import { parseSchedule, parseStoredSchedule } from "./schedule.ts";
+import { matchScheduledTime } from "./derive-scheduled-time.ts";
+import { parseSchedule, parseStoredSchedule } from "./parse-schedule.ts";
 
 /**
  * Parses a schedule the way a Cron Trigger invocation does. V8 compiles croner's methods and each pattern on first use.

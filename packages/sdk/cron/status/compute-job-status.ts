@@ -1,7 +1,7 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import { DAY_MS, MAX_EARLY_START_MS } from "../../runs/validate.ts";
-import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
-import { allowedDelayMs, effectiveRunTime, hasStarted, showsSuccess } from "./due.ts";
+import { DAY_MS, MAX_EARLY_START_MS } from "../../runs/limits-and-validation.ts";
+import { parseStoredSchedule, type Schedule } from "../schedule/parse-schedule.ts";
+import { allowedDelayMs, effectiveRunTime, hasStarted, showsSuccess } from "./lateness-rules.ts";
 
 /** A job's status. Timestamps use the server's clock. */
 export interface JobStatus {

@@ -1,7 +1,7 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import { MINUTE_MS } from "../../runs/validate.ts";
-import { MAX_TYPICAL_DELAY_MS } from "../schedule/derive-time.ts";
-import { parseStoredSchedule, type Schedule } from "../schedule/schedule.ts";
+import { MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import { MAX_TYPICAL_DELAY_MS } from "../schedule/derive-scheduled-time.ts";
+import { parseStoredSchedule, type Schedule } from "../schedule/parse-schedule.ts";
 
 // Shared rules that keep job status, `cron.missed`, and `onMissed` consistent.
 

@@ -1,9 +1,9 @@
 import { invalid } from "../../core/errors.ts";
-import { checkKnown } from "../../core/validate.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { checkJob, checkText, TASK_LIMITS } from "../../runs/validate.ts";
-import { RECENT_RUN_COUNT } from "./due.ts";
-import { type JobStatus, jobStatus } from "./status.ts";
+import { checkKnown } from "../../core/validate-arguments.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { checkJob, checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { type JobStatus, jobStatus } from "./compute-job-status.ts";
+import { RECENT_RUN_COUNT } from "./lateness-rules.ts";
 
 /** A page of jobs returned by `cron.status`. */
 export interface StatusPage {

@@ -1,13 +1,18 @@
 import { invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
-import { checkKnown, checkMs } from "../../core/validate.ts";
+import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
-import type { ScheduleDialect } from "../schedule/expression.ts";
-import { parseSchedule, parseStoredSchedule, type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { allowedDelayMs, effectiveRunTime, showsSuccess } from "./due.ts";
+import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import type { ScheduleDialect } from "../schedule/parse-expression.ts";
+import {
+  parseSchedule,
+  parseStoredSchedule,
+  type Schedule,
+  timesBetween,
+} from "../schedule/parse-schedule.ts";
+import { allowedDelayMs, effectiveRunTime, showsSuccess } from "./lateness-rules.ts";
 
 /** A scheduled time with no successful run. */
 export interface Missed {

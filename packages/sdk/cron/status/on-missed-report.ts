@@ -1,11 +1,11 @@
 import type { RunOptions } from "../../core/index.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { TASK_LIMITS } from "../../runs/validate.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
-import { HISTORY_RETENTION_MS } from "../schedule/retention.ts";
-import { type Schedule, timesBetween } from "../schedule/schedule.ts";
-import { effectiveRunTime, hasStarted } from "./due.ts";
+import { type Schedule, timesBetween } from "../schedule/parse-schedule.ts";
+import { HISTORY_RETENTION_MS } from "../schedule/retention-periods.ts";
+import { effectiveRunTime, hasStarted } from "./lateness-rules.ts";
 import {
   findMissed,
   groupByScheduledTime,
@@ -13,7 +13,7 @@ import {
   type Missed,
   readOccurrenceRecords,
   readWholeHistory,
-} from "./missed.ts";
+} from "./missed-runs.ts";
 
 // Builds the `onMissed` report. Each run picks up where the previous run's report ended.
 //

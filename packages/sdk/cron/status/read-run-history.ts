@@ -1,9 +1,9 @@
 import type { RunOptions } from "../../core/store/store.ts";
-import { checkKnown, checkWhole } from "../../core/validate.ts";
-import { newerFormatError } from "../../runs/commands/replies.ts";
+import { checkKnown, checkWhole } from "../../core/validate-arguments.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { newerFormatError } from "../../runs/commands/decode-replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
-import type { RunsClientContext } from "../../runs/context.ts";
-import { checkJob, TASK_LIMITS } from "../../runs/validate.ts";
+import { checkJob, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import { type JobTask, parseOccurrence } from "../schedule/occurrence.ts";
 

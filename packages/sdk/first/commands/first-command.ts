@@ -1,5 +1,5 @@
-import { malformedReplyError } from "../../core/commands/replies.ts";
-import { encodeName } from "../../core/names.ts";
+import { malformedReplyError } from "../../core/commands/decode-replies.ts";
+import { encodeName } from "../../core/lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
 import { firstScript } from "./scripts.generated.ts";
 

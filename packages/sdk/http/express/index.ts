@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { checkHandler, createGuard } from "../idempotency.ts";
-import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
-import type { ParsedRequest } from "../node/request.ts";
+import { checkHandler, createGuard } from "../idempotency-guard.ts";
+import type { ParsedRequest } from "../node/describe-request.ts";
+import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle-idempotent-request.ts";
 
 export { idempotentRun } from "../run.ts";
 

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
-import { cloneAndRetain } from "../../runs/results/clone.ts";
-import { type Bytes, readBodyUpTo } from "../bodies.ts";
-import { bodyTooLargeProblem } from "../request.ts";
+import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
+import { type Bytes, readBodyUpTo } from "../body-streams.ts";
+import { bodyTooLargeProblem } from "../request-head-and-body.ts";
 
 // Holdfast reads only clones, so that the handler gets the framework's original request and the framework gets the
 // handler's original response. `fixEncodingHeaders` is the one exception.

@@ -1,14 +1,14 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { fixEncodingHeaders } from "../fetched-response.ts";
-import { checkHandler, createGuard } from "../idempotency.ts";
-import { findInnerRequest, recordResponseOrigin, supersedeClaims } from "../nesting.ts";
-import type { IdempotentOptions } from "../options.ts";
-import { Problem } from "../problem.ts";
-import { describeBody } from "../request.ts";
+import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
+import { checkHandler, createGuard } from "../idempotency-guard.ts";
+import type { IdempotentOptions } from "../idempotency-options.ts";
+import { findInnerRequest, recordResponseOrigin, supersedeClaims } from "../nested-wrappers.ts";
+import { Problem } from "../problem-details.ts";
+import { describeBody } from "../request-head-and-body.ts";
 import { setRequestRun } from "../run.ts";
-import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./arguments.ts";
 import { copyRequest, readBodyBytes } from "./clone-request.ts";
-import { trackHandler } from "./track-handler.ts";
+import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./handler-arguments.ts";
+import { trackHandler } from "./track-handler-response.ts";
 
 /**
  * Wraps a fetch handler to run once per `Idempotency-Key`. The handler's arguments are unchanged. The first must be a

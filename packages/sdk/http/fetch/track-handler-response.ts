@@ -1,16 +1,16 @@
-import { cloneAndRetain } from "../../runs/results/clone.ts";
-import { isResponse } from "../../runs/results/response-rule.ts";
-import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
-import { drainBody, isStreamingResponse } from "../bodies.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
+import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
+import { asThrownSuccess } from "../../runs/results/thrown-redirect-or-404.ts";
+import { drainBody, isStreamingResponse } from "../body-streams.ts";
 import type { TrackedHandler } from "../handle-once.ts";
 import {
   interruptedOutcome,
   type ResponseStorageRules,
   type StoredOutcome,
   shouldReleaseKey,
-} from "../remember.ts";
+} from "../response-storage-rules.ts";
+import { afterBufferWindow } from "../response-timeouts.ts";
 import { readResponse, withheldResponse } from "../stored-response.ts";
-import { afterBufferWindow } from "../time-limit.ts";
 
 /** @param isFromInnerWrapper - Whether the returned or thrown value came from an inner wrapper. */
 export function trackHandler(

@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { type Bytes, readBodyUpTo } from "../bodies.ts";
+import { type Bytes, readBodyUpTo } from "../body-streams.ts";
 
 /** Reads the request body, leaving it readable for later handlers. Returns `undefined` if it's too large. */
 export async function bufferBody(c: Context, maxBytes: number): Promise<Bytes | undefined> {

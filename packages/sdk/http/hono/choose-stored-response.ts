@@ -1,14 +1,14 @@
 import type { Context } from "hono";
-import { copyResponse, isChunked } from "../../core/calls/fetched-body.ts";
-import { cloneAndRetain } from "../../runs/results/clone.ts";
-import { isStreamingResponse } from "../bodies.ts";
-import { fixEncodingHeaders } from "../fetched-response.ts";
+import { copyResponse, isChunked } from "../../core/calls/detect-decompressed-body.ts";
+import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
+import { isStreamingResponse } from "../body-streams.ts";
+import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
 import {
   hasOwnStatus,
   type ResponseStorageRules,
   type StoredOutcome,
   shouldReleaseKey,
-} from "../remember.ts";
+} from "../response-storage-rules.ts";
 import {
   INTERRUPTED_RESPONSE,
   readResponse,
@@ -16,11 +16,11 @@ import {
   type StoredResponse,
 } from "../stored-response.ts";
 import { isRefusalBeforeHandler, Refusal } from "./rejection.ts";
-import { splitBody } from "./split-body.ts";
-import { discardBody, withEndTracking } from "./tracking/body-end.ts";
-import { replaceWithCopy } from "./tracking/context-writes.ts";
-import { isHttpException } from "./tracking/step-run.ts";
-import type { HandlerOutcome } from "./tracking/track-handler.ts";
+import { splitBody } from "./tee-response-body.ts";
+import { replaceWithCopy } from "./tracking/intercept-context-writes.ts";
+import { isHttpException } from "./tracking/record-middleware-result.ts";
+import { discardBody, withEndTracking } from "./tracking/response-body-end.ts";
+import type { HandlerOutcome } from "./tracking/track-handler-completion.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 

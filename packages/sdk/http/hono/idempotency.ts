@@ -1,20 +1,20 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
-import { withResolvers } from "../../runs/with-resolvers.ts";
-import { createGuard, type Guard } from "../idempotency.ts";
-import { findInnerRequest, recordResponseOrigin } from "../nesting.ts";
-import type { RequestRules } from "../options.ts";
+import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { createGuard, type Guard } from "../idempotency-guard.ts";
+import type { RequestRules } from "../idempotency-options.ts";
+import { findInnerRequest, recordResponseOrigin } from "../nested-wrappers.ts";
+import { afterBufferWindow } from "../response-timeouts.ts";
 import { type IdempotentRun, setRequestRun } from "../run.ts";
 import { withheldResponse } from "../stored-response.ts";
-import { afterBufferWindow } from "../time-limit.ts";
 import { chooseWhatToStore } from "./choose-stored-response.ts";
-import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { asRefusal, dropResponse, Refusal } from "./rejection.ts";
 import { readBody } from "./request-body.ts";
-import { readHeaders } from "./tracking/late-headers.ts";
-import { unwrapContext } from "./tracking/mounted-apps.ts";
-import { type HandlerTracker, trackHandler } from "./tracking/track-handler.ts";
+import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./store-options.ts";
+import { readHeaders } from "./tracking/headers-after-timeout.ts";
+import { unwrapContext } from "./tracking/mounted-app-responses.ts";
+import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
 
 /** Options for storing responses and identifying requests. */
 export type IdempotencyOptions<E extends Env = Env> = RequestRules<[c: Context<E>]> &

@@ -3,20 +3,20 @@ import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { createMutexesFor } from "../../core/kinds/mutexes.ts";
-import { actualLossSignal } from "../../core/lease/actual-loss.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { startCallback } from "../../core/lease/start-callback.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
-import { checkKnown, checkMs } from "../../core/validate.ts";
-import { withResolvers } from "../../runs/with-resolvers.ts";
-import { type ConnectionOptions, createClientResolver } from "../connection.ts";
-import { problemFor, responseIfDisconnected } from "../problem.ts";
-import { checkTimeout, waitBriefly, withTimeout } from "../time-limit.ts";
-import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./connection.ts";
+import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
+import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { type ConnectionOptions, createClientResolver } from "../client-resolver.ts";
+import { problemFor, responseIfDisconnected } from "../problem-details.ts";
+import { checkTimeout, waitBriefly, withTimeout } from "../response-timeouts.ts";
 import { asRefusal, dropResponse, refusalBeforeHandler } from "./rejection.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
-import { discardBody, isBodyInUse } from "./tracking/body-end.ts";
-import { unwrapContext } from "./tracking/mounted-apps.ts";
-import { type HandlerTracker, trackHandler } from "./tracking/track-handler.ts";
+import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./store-options.ts";
+import { unwrapContext } from "./tracking/mounted-app-responses.ts";
+import { discardBody, isBodyInUse } from "./tracking/response-body-end.ts";
+import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
 
 interface Settings {
   /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */

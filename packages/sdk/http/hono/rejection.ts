@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { HTTPException } from "hono/http-exception";
-import { Problem, type ProblemExtras, type RefusalCode } from "../problem.ts";
+import { Problem, type ProblemExtras, type RefusalCode } from "../problem-details.ts";
 
 /**
  * The error thrown by the middleware. It extends Hono's `HTTPException`, so `app.onError` can change its format. By

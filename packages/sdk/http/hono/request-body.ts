@@ -1,14 +1,14 @@
 import type { Context } from "hono";
 import { HoldfastError } from "../../core/errors.ts";
-import type { Bytes } from "../bodies.ts";
+import type { Bytes } from "../body-streams.ts";
 import {
   type BodyLimits,
   bodyTooLargeProblem,
   describeBody,
   type RequestBody,
   readFormFields,
-} from "../request.ts";
-import { bufferBody } from "./buffer-body.ts";
+} from "../request-head-and-body.ts";
+import { bufferBody } from "./buffer-request-body.ts";
 
 /** Later handlers can read the body again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {

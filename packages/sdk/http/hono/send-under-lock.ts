@@ -1,12 +1,12 @@
 import type { Context } from "hono";
-import { abortWith, onAbort } from "../../core/abort.ts";
-import { BodyRelay } from "../../core/calls/body-relay.ts";
-import { copyResponse, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
-import { isStreamingResponse, readBodyUpTo } from "../bodies.ts";
-import { waitBriefly } from "../time-limit.ts";
-import { trackBodyEnd } from "./tracking/body-end.ts";
-import { replaceWithCopy } from "./tracking/context-writes.ts";
-import { isSameResponse } from "./tracking/step-run.ts";
+import { abortWith, onAbort } from "../../core/abort-signals.ts";
+import { copyResponse, isChunked, partsToCopy } from "../../core/calls/detect-decompressed-body.ts";
+import { BodyRelay } from "../../core/calls/response-body-relay.ts";
+import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
+import { waitBriefly } from "../response-timeouts.ts";
+import { replaceWithCopy } from "./tracking/intercept-context-writes.ts";
+import { isSameResponse } from "./tracking/record-middleware-result.ts";
+import { trackBodyEnd } from "./tracking/response-body-end.ts";
 
 /** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
 const MAX_BUFFERED_BYTES = 65_536;

@@ -1,5 +1,5 @@
-import type { Bytes } from "../bodies.ts";
-import { waitBriefly } from "../time-limit.ts";
+import type { Bytes } from "../body-streams.ts";
+import { waitBriefly } from "../response-timeouts.ts";
 
 type Body = ReadableStream<Bytes>;
 

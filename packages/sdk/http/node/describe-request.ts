@@ -9,8 +9,8 @@ import {
   isMultipart,
   type RequestBody,
   type RequestHead,
-} from "../request.ts";
-import { peekBody } from "./peek-body.ts";
+} from "../request-head-and-body.ts";
+import { peekBody } from "./peek-request-body.ts";
 
 /** Request fields used by Express and Fastify. */
 export interface ParsedRequest {

@@ -1,13 +1,13 @@
 import type { OutgoingHttpHeaders } from "node:http";
-import { withResolvers } from "../../runs/with-resolvers.ts";
-import type { Guard } from "../idempotency.ts";
-import type { IdempotentOptions } from "../options.ts";
-import { Problem } from "../problem.ts";
+import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import type { Guard } from "../idempotency-guard.ts";
+import type { IdempotentOptions } from "../idempotency-options.ts";
+import { Problem } from "../problem-details.ts";
 import { idempotentRun, setRequestRun } from "../run.ts";
-import { describeParsedBody, type ParsedRequest, toRequestHead } from "./request.ts";
+import { describeParsedBody, type ParsedRequest, toRequestHead } from "./describe-request.ts";
 import { toHeaders } from "./response-head.ts";
-import { bindOutputMethods, bufferResponse, sendInsteadOfHandler, sendResponse } from "./send.ts";
-import { type NodeHandlerCall, type TrackedNodeHandler, trackHandler } from "./track-handler.ts";
+import { bindOutputMethods, bufferResponse, sendInsteadOfHandler, sendResponse } from "./send-response.ts";
+import { type NodeHandlerCall, type TrackedNodeHandler, trackHandler } from "./track-handler-response.ts";
 
 /** A handler whose types are inferred from its route, so no framework has to be imported. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types

@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import { Socket } from "node:net";
-import { overrideMembers } from "./override-members.ts";
+import { overrideMembers } from "./patch-response-object.ts";
 
 // Streams, file transfers, and compression stop silently when they see a closed response. There would then be no way to
 // tell whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
-import type { Bytes } from "../bodies.ts";
-import { bodyTooLargeProblem } from "../request.ts";
+import type { Bytes } from "../body-streams.ts";
+import { bodyTooLargeProblem } from "../request-head-and-body.ts";
 import { isBodyComplete } from "./preserve-request-body.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { overrideMembers } from "./override-members.ts";
+import { overrideMembers } from "./patch-response-object.ts";
 
 // When the client disconnects, Node discards an unread body and parsers skip the request. The handler would then fail
 // even though the whole request arrived, and its error response would use up the key.

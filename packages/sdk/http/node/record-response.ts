@@ -1,12 +1,16 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
-import { withResolvers } from "../../runs/with-resolvers.ts";
-import type { Bytes } from "../bodies.ts";
+import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import type { Bytes } from "../body-streams.ts";
 import { keepResponseOpen } from "./keep-response-open.ts";
-import { createScratchResponse, overrideMembers, redirectToScratchResponse } from "./override-members.ts";
+import {
+  createScratchResponse,
+  overrideMembers,
+  redirectToScratchResponse,
+} from "./patch-response-object.ts";
 import { type ResponseHead, readResponseHead } from "./response-head.ts";
-import { type OutputMethods, scheduleCallback, withoutCallback } from "./send.ts";
-import { trackStream } from "./track-stream.ts";
+import { type OutputMethods, scheduleCallback, withoutCallback } from "./send-response.ts";
+import { trackStream } from "./track-streaming-disconnect.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
 // Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.

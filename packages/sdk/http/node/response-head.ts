@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { headersOf } from "./override-members.ts";
+import { headersOf } from "./patch-response-object.ts";
 
 /** The response status and headers the app set. Node may still reject them. */
 export interface ResponseHead {

@@ -1,5 +1,9 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { createScratchResponse, overrideMembers, redirectToScratchResponse } from "./override-members.ts";
+import {
+  createScratchResponse,
+  overrideMembers,
+  redirectToScratchResponse,
+} from "./patch-response-object.ts";
 
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type OutputMethods = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { classifyResponse, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
-import { readBodyUpTo } from "../bodies.ts";
+import { classifyResponse, isResponse, mayBeTimeout } from "../../runs/results/classify-response.ts";
+import { readBodyUpTo } from "../body-streams.ts";
 import type { TrackedHandler } from "../handle-once.ts";
 import {
   allowsRerunIfInterrupted,
@@ -10,16 +10,16 @@ import {
   type ResponseStorageRules,
   type StoredOutcome,
   shouldReleaseKey,
-} from "../remember.ts";
+} from "../response-storage-rules.ts";
+import { afterBufferWindow } from "../response-timeouts.ts";
 import { type ResponseToStore, readResponse } from "../stored-response.ts";
-import { afterBufferWindow } from "../time-limit.ts";
-import { trackAwaitedReply } from "./awaited-reply.ts";
-import { trackHandlerStatus } from "./handler-status.ts";
-import { trackLastAction } from "./last-action.ts";
-import { overrideMembers } from "./override-members.ts";
-import { type RecordedResponse, startRecording } from "./recording.ts";
+import { trackAwaitedReply } from "./awaited-fastify-reply.ts";
+import { overrideMembers } from "./patch-response-object.ts";
+import { type RecordedResponse, startRecording } from "./record-response.ts";
 import { toHeaders } from "./response-head.ts";
-import type { OutputMethods } from "./send.ts";
+import type { OutputMethods } from "./send-response.ts";
+import { trackHandlerStatus } from "./track-handler-status.ts";
+import { trackLastAction } from "./track-last-handler-action.ts";
 
 // A Node handler's work lasts until its response ends, even if the client disconnects. The response is stored unless it
 // may have come from a timeout. A rejection, such as a 429, releases the key only if it came from the handler itself.

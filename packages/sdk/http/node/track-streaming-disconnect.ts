@@ -1,9 +1,9 @@
 import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { withResolvers } from "../../runs/with-resolvers.ts";
+import { withResolvers } from "../../runs/promise-with-resolvers.ts";
 import type { OpenResponse } from "./keep-response-open.ts";
-import { overrideMembers } from "./override-members.ts";
+import { overrideMembers } from "./patch-response-object.ts";
 import { preserveRequestBody } from "./preserve-request-body.ts";
 
 // `keepResponseOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client

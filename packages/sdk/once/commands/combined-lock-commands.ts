@@ -1,11 +1,19 @@
-import { namespacedChannel } from "../../core/commands/channels.ts";
-import { createPiggybackRunner } from "../../core/commands/piggyback.ts";
-import { decodeInteger, decodeList, decodeString, malformedReplyError } from "../../core/commands/replies.ts";
+import {
+  decodeInteger,
+  decodeList,
+  decodeString,
+  malformedReplyError,
+} from "../../core/commands/decode-replies.ts";
+import { namespacedChannel } from "../../core/commands/notification-channels.ts";
+import { createPiggybackRunner } from "../../core/commands/piggyback-scripts.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, Store } from "../../core/index.ts";
-import { type CombinedCommands, decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
-import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
-import { newerFormatError } from "../../runs/commands/replies.ts";
+import { newerFormatError } from "../../runs/commands/decode-replies.ts";
+import {
+  type CombinedCommands,
+  decodeFinishWithRelease,
+} from "../../runs/commands/piggyback-task-commands.ts";
+import { onceChannel, taskKeys, taskLock } from "../../runs/commands/redis-key-names.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "./scripts.generated.ts";
 

@@ -1,9 +1,9 @@
-import { namespacedChannel } from "../../core/commands/channels.ts";
-import { subscribeTo } from "../../core/commands/connection.ts";
+import { subscribeTo } from "../../core/commands/lock-client-connection.ts";
+import { namespacedChannel } from "../../core/commands/notification-channels.ts";
 import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
-import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
-import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/replies.ts";
+import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/decode-replies.ts";
+import { onceChannel, taskKeys, taskLock } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task-commands.ts";
 import { createTaskReader, type InspectsLocks } from "../../runs/commands/task-reader.ts";

@@ -15,9 +15,9 @@
 --
 -- Combined to save round trips. If the script is interrupted after acquiring, a retry gets the same lease.
 --@acknowledged beganWithLock
-local AcquireWith = require('locks.acquire-with')
-local Clock = require('locks.clock')
-local Task = require('runs.task')
+local AcquireWith = require('locks.acquire-with-piggyback')
+local Clock = require('locks.server-clock')
+local Task = require('runs.task-record')
 
 local args = {
   call_id = ARGV[6],

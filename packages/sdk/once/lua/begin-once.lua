@@ -7,8 +7,8 @@
 --
 -- Atomic so that only one of two concurrent calls starts an attempt.
 --@acknowledged began
-local Clock = require('locks.clock')
-local Task = require('runs.task')
+local Clock = require('locks.server-clock')
+local Task = require('runs.task-record')
 
 local args = {
   -- 0 without a lease.

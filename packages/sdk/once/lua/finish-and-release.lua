@@ -9,14 +9,14 @@
 --
 -- Combined to save a round trip. The record is written first because the next holder must see it.
 --@acknowledged recordedWithRelease
-local FastPath = require('locks.fast-path')
+local FastPath = require('locks.uncontended-mutex-path')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Once = require('once.once')
 local Release = require('locks.release')
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 
 local task_key = KEYS[6]
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }

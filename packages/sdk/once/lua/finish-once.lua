@@ -7,9 +7,9 @@
 --
 -- Atomic so that an attempt can't overwrite a later one.
 --@acknowledged recorded
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Once = require('once.once')
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 
 local outcome = {
   fence = tonumber(ARGV[1]),

@@ -9,9 +9,9 @@
 --
 -- Atomic because an attempt could start between the check and the write.
 --@acknowledged forgotten
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Recent = require('locks.recent-attempts')
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 
 local call_id = ARGV[1]
 local meant_fence = tonumber(ARGV[2])

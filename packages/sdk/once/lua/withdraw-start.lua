@@ -7,7 +7,7 @@
 --
 -- Atomic because another attempt could start between the check and the write. The record keeps its fencing
 -- token and round, so a delayed request for the canceled attempt is rejected as stale.
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 
 local call_id = ARGV[1]
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { TASK_LIMITS } from "../validate.ts";
+import { TASK_LIMITS } from "../limits-and-validation.ts";
 import { formatError } from "./format-error.ts";
 
 const because = (message: string, cause: unknown) => new Error(message, { cause });

@@ -1,6 +1,6 @@
-import { isResponse } from "../results/response-rule.ts";
-import { TASK_LIMITS } from "../validate.ts";
-import { keepPlainWords, redactSecrets } from "./redact.ts";
+import { TASK_LIMITS } from "../limits-and-validation.ts";
+import { isResponse } from "../results/classify-response.ts";
+import { keepPlainWords, redactSecrets } from "./redact-error-secrets.ts";
 
 // Formats an error for a job or key record as a single string that every version can read. The error's causes are
 // appended on the same line, because list views show only the first line.

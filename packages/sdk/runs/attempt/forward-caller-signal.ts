@@ -1,4 +1,4 @@
-import { abortWith, onAbort } from "../../core/abort.ts";
+import { abortWith, onAbort } from "../../core/abort-signals.ts";
 import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**

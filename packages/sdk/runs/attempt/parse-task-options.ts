@@ -1,10 +1,10 @@
-import { LIMITS } from "../../core/limits.ts";
-import { checkMs, checkSignal, checkWhole } from "../../core/validate.ts";
-import { taskLock } from "../commands/keys.ts";
+import { LIMITS } from "../../core/argument-limits.ts";
+import { checkMs, checkSignal, checkWhole } from "../../core/validate-arguments.ts";
+import { taskLock } from "../commands/redis-key-names.ts";
 import type { Task } from "../commands/task-commands.ts";
-import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../validate.ts";
-import { splitRequestBudget, ttlWithinBudget } from "./budget.ts";
-import type { TaskPlan } from "./plan.ts";
+import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../limits-and-validation.ts";
+import { splitRequestBudget, ttlWithinBudget } from "./request-budget.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;
 const MAX_RESULT_LENGTH = 1_000_000;

@@ -4,21 +4,26 @@ import {
   type SendPiggybackAcquire,
   supportsPiggyback,
   tryAcquireWithPiggyback,
-} from "../../core/calls/piggyback.ts";
-import type { ReleaseArguments } from "../../core/commands/piggyback.ts";
+} from "../../core/calls/piggyback-acquire-release.ts";
+import type { ReleaseArguments } from "../../core/commands/piggyback-scripts.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
-import type { FinishAndReleaseReply } from "../commands/combined-commands.ts";
-import type { OwnDatabase, TaskContext } from "../context.ts";
-import { withResolvers } from "../with-resolvers.ts";
-import type { TaskPlan } from "./plan.ts";
-import { type OutcomeRecord, type SendFinish, withdrawAttempt, withdrawWithBackoff } from "./record.ts";
-import { leaseOptions } from "./start.ts";
+import type { OwnDatabase, TaskContext } from "../client-context.ts";
+import type { FinishAndReleaseReply } from "../commands/piggyback-task-commands.ts";
+import { withResolvers } from "../promise-with-resolvers.ts";
+import {
+  type OutcomeRecord,
+  type SendFinish,
+  withdrawAttempt,
+  withdrawWithBackoff,
+} from "./record-outcome.ts";
+import { leaseOptions } from "./start-requests.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 // Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
 
-/** Returns the database if its locks support piggybacking. Other clients send one request per step (`start.ts`). */
+/** Returns the database if its locks support piggybacking. Other clients send one request per step (`start-requests.ts`). */
 export function findPiggybackDatabase({ database }: TaskContext): OwnDatabase | undefined {
   return database && supportsPiggyback(database.locks) ? database : undefined;
 }

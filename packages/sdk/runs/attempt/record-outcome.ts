@@ -1,12 +1,12 @@
 import { raceTimeout, sleep } from "../../core/clock.ts";
 import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
-import { actualLossSignal } from "../../core/lease/actual-loss.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { deferRelease } from "../../core/lease/held-lease.ts";
 import { POST_CALLBACK_WAIT_MS, retryTemporaryErrors } from "../../core/store/retry.ts";
+import type { TaskContext } from "../client-context.ts";
 import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
-import type { TaskContext } from "../context.ts";
-import type { TaskPlan } from "./plan.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 export type OutcomeRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
   Partial<Pick<FinishAsk, "keepForMs">>;

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { checkWhole } from "../../core/validate.ts";
+import { checkWhole } from "../../core/validate-arguments.ts";
 
 /** How a call spends `maxRequests`. Without a limit, each share is `Infinity`. */
 export interface RequestBudget {

@@ -1,7 +1,7 @@
 import { type Clock, instant, msUntil } from "../../core/clock.ts";
 import { LAST_TRY_RESERVE_MS } from "../../core/store/retry-schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import type { TaskPlan } from "./plan.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 /**
  * How long a job retries its start during an outage, even if it doesn't wait for other runs. Many schedulers deliver

@@ -1,16 +1,15 @@
-import { combineSignals, guardSignal } from "../../core/abort.ts";
+import { combineSignals, guardSignal } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { startResultStoringCallback } from "../../core/lease/start-callback.ts";
-import type { TaskContext } from "../context.ts";
-import { UnsuccessfulWork } from "../results/response-rule.ts";
-import type { StoredResult } from "../results/result.ts";
-import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-success.ts";
-import { forwardCallerSignal } from "./caller-signal.ts";
+import type { TaskContext } from "../client-context.ts";
+import { UnsuccessfulWork } from "../results/classify-response.ts";
+import type { StoredResult } from "../results/serialize-result.ts";
+import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-redirect-or-404.ts";
 import { formatError } from "./format-error.ts";
-import type { Attempt, AttemptResult, TaskPlan } from "./plan.ts";
+import { forwardCallerSignal } from "./forward-caller-signal.ts";
 import {
   type OutcomeRecord,
   type RecordOutcomeResult,
@@ -18,7 +17,8 @@ import {
   type SendFinish,
   WITHDRAWN_OUTCOME,
   withdrawAttempt,
-} from "./record.ts";
+} from "./record-outcome.ts";
+import type { Attempt, AttemptResult, TaskPlan } from "./task-plan.ts";
 
 export interface StartedAttempt {
   readonly lease: Lease;

@@ -1,6 +1,6 @@
 import { withLockNames } from "../../core/errors.ts";
-import type { TaskContext } from "../context.ts";
-import type { TaskPlan } from "./plan.ts";
+import type { TaskContext } from "../client-context.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 type RunCallback<Run, T> = (run: Run) => T | Promise<T>;
 

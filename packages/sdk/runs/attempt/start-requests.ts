@@ -1,12 +1,12 @@
-import { randomToken } from "../../core/commands/target.ts";
+import { randomToken } from "../../core/commands/attempt-types.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
-import { RETRY_WINDOW, type WithRetryWindow } from "../../core/lease/options.ts";
+import { RETRY_WINDOW, type WithRetryWindow } from "../../core/lease/acquire-options.ts";
+import type { TaskContext } from "../client-context.ts";
 import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
-import type { TaskContext } from "../context.ts";
-import type { StartedAttempt } from "./attempt.ts";
-import type { TaskPlan } from "./plan.ts";
-import { createFinishSender, WITHDRAWN_OUTCOME, withdrawAttempt } from "./record.ts";
+import { createFinishSender, WITHDRAWN_OUTCOME, withdrawAttempt } from "./record-outcome.ts";
 import { retryWindowFor, startRetryWindow } from "./retry-window.ts";
+import type { StartedAttempt } from "./run-attempt.ts";
+import type { TaskPlan } from "./task-plan.ts";
 
 export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 

@@ -1,4 +1,9 @@
-import { decodeInteger, decodeList, decodeString, malformedReplyError } from "../../core/commands/replies.ts";
+import {
+  decodeInteger,
+  decodeList,
+  decodeString,
+  malformedReplyError,
+} from "../../core/commands/decode-replies.ts";
 import { newerVersionError } from "../../core/commands/script-caller.ts";
 import type { HoldfastError, Json, Reply } from "../../core/index.ts";
 import type {

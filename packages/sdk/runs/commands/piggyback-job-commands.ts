@@ -1,6 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import type { CombinedCommands } from "./combined-commands.ts";
 import type { StoreBeginRequest } from "./cron-store.ts";
+import type { CombinedCommands } from "./piggyback-task-commands.ts";
 import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 
 /** One delivery. `id` stays the same across request retries. */

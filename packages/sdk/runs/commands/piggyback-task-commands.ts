@@ -1,12 +1,12 @@
+import { malformedReplyError } from "../../core/commands/decode-replies.ts";
 import type {
   AcquireArguments,
   PiggybackAcquireReply,
   PiggybackReleaseReply,
   ReleaseArguments,
-} from "../../core/commands/piggyback.ts";
-import { malformedReplyError } from "../../core/commands/replies.ts";
+} from "../../core/commands/piggyback-scripts.ts";
 import type { Reply, RunOptions } from "../../core/index.ts";
-import { newerFormatError } from "./replies.ts";
+import { newerFormatError } from "./decode-replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
 export type FinishAndReleaseReply = PiggybackReleaseReply<FinishReply["state"]>;

@@ -1,5 +1,5 @@
-import { latchChannel } from "../../core/commands/channels.ts";
-import { decodeName, encodeName } from "../../core/names.ts";
+import { latchChannel } from "../../core/commands/notification-channels.ts";
+import { decodeName, encodeName } from "../../core/lock-names-and-keys.ts";
 import type { Task, TaskLock } from "./task-commands.ts";
 
 /** Returns the lock name shared by all runs of a job. */

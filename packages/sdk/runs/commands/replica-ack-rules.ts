@@ -20,7 +20,7 @@ export const forgotten: ReplicaAckRule = (reply) => Array.isArray(reply) && repl
 
 /**
  * A script that also acquires or releases the lock returns a pair: the lock's reply, then the task's. See
- * `core/commands/piggyback.ts`.
+ * `core/commands/piggyback-scripts.ts`.
  */
 export const beganWithLock: ReplicaAckRule = (reply, args) =>
   Array.isArray(reply) && began(reply[1] ?? null, args);

@@ -1,11 +1,11 @@
-import { isCommandStore } from "../../core/commands/command-store.ts";
-import { decodeInspect, decodeList } from "../../core/commands/replies.ts";
+import { createSlotLookup, requestPerSlot } from "../../core/commands/cluster-slots.ts";
+import { decodeInspect, decodeList } from "../../core/commands/decode-replies.ts";
 import { scriptCaller } from "../../core/commands/script-caller.ts";
+import { isCommandStore } from "../../core/commands/scriptless-store.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
-import { createSlotLookup, requestPerSlot } from "../../core/commands/slots.ts";
 import type { Json, RunOptions, Store } from "../../core/index.ts";
-import { chooseLockName, taskKeys } from "./keys.ts";
-import { type DecodedTask, decodeTaskRecords } from "./replies.ts";
+import { type DecodedTask, decodeTaskRecords } from "./decode-replies.ts";
+import { chooseLockName, taskKeys } from "./redis-key-names.ts";
 import { lookScript } from "./scripts.generated.ts";
 import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";

@@ -11,9 +11,9 @@
 --       | {"newer"}: the record uses a newer format
 --
 -- Runs atomically so the records form a consistent snapshot.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 
 local with_results = ARGV[1] == '1'
 local with_expiry = ARGV[2] == '1'

@@ -1,4 +1,4 @@
-import { onAbort } from "../../core/abort.ts";
+import { onAbort } from "../../core/abort-signals.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 type ByteStream = ReadableStream<Bytes>;

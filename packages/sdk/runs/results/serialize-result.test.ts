@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { FULL_CODECS, LEGACY_CODECS } from "./codecs.ts";
-import { encodeResult } from "./result.ts";
+import { encodeResult } from "./serialize-result.ts";
+import { FULL_CODECS, LEGACY_CODECS } from "./value-codecs.ts";
 
 it("encodeResult stops serializing as soon as the result exceeds the size limit", () => {
   let reads = 0;

@@ -1,5 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
-import { type Codecs, FULL_CODECS, LEGACY_CODECS } from "./codecs.ts";
+import { type Codecs, FULL_CODECS, LEGACY_CODECS } from "./value-codecs.ts";
 
 // Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
 // and type, so legacy builds that ignore the list can still read plain JSON.

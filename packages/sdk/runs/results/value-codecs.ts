@@ -1,4 +1,4 @@
-import { type Bytes, fromBase64, getNodeBuffer, toBase64 } from "./bytes.ts";
+import { type Bytes, fromBase64, getNodeBuffer, toBase64 } from "./base64.ts";
 
 export interface Codec {
   matches(value: unknown): boolean;

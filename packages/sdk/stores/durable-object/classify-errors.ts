@@ -1,9 +1,9 @@
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import { containsSecret, isNetworkError } from "../../core/store/fetch-failure.ts";
-import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
+import { safeErrorMessage, withExplanation } from "../../core/store/redact-secrets.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
-import { overloadError } from "./overload.ts";
-import type { HoldfastBinding, Storage } from "./platform.ts";
+import type { HoldfastBinding, Storage } from "./cloudflare-types.ts";
+import { overloadError } from "./overload-cooldown.ts";
 
 const BINDING_INSTRUCTIONS =
   'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker. In wrangler.jsonc, add: ' +

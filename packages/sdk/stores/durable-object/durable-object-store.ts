@@ -1,23 +1,23 @@
-import { onAbort } from "../../core/abort.ts";
+import { onAbort } from "../../core/abort-signals.ts";
 import { systemClock } from "../../core/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
+import { withTimeLimit } from "../../core/store/request-timeout.ts";
 import { withRetries } from "../../core/store/retry.ts";
 import { DEFAULT_RETRY_POLICY } from "../../core/store/retry-options.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
 import { createSubscribe, type ListenEvents } from "../../core/store/subscribe.ts";
-import { withTimeLimit } from "../../core/store/time-limit.ts";
 import { createCommandStore } from "../memory/client/command-store.ts";
-import type { CommandCall } from "../memory/commands.ts";
+import type { CommandCall } from "../memory/command-registry.ts";
 import {
   checkBinding,
   explainFailure,
   isQuotaFailure,
   toRetryableFailure,
   unexpectedResponseError,
-} from "./failures.ts";
-import { encodeTaggedJson } from "./json.ts";
-import { checkNotOverloaded, clearOverload, recordOverload } from "./overload.ts";
-import type { DurableObjectStub, HoldfastBinding } from "./platform.ts";
+} from "./classify-errors.ts";
+import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
+import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
+import { encodeTaggedJson } from "./tagged-json.ts";
 import {
   decodeResponse,
   OBJECT_URL,
@@ -25,7 +25,7 @@ import {
   protocolVersionOf,
   versionHeaders,
   versionMismatchError,
-} from "./protocol.ts";
+} from "./wire-protocol.ts";
 
 /** Per-request timeout, matching the other stores. */
 const REQUEST_TIMEOUT_MS = 5000;

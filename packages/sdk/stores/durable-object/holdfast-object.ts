@@ -1,18 +1,18 @@
 import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
-import { COMMANDS, type CommandCall, executeCommand } from "../memory/commands.ts";
-import { checkStorage, isQuotaFailure } from "./failures.ts";
-import { decodeTaggedJson } from "./json.ts";
-import type { DurableObjectState, Socket } from "./platform.ts";
+import { COMMANDS, type CommandCall, executeCommand } from "../memory/command-registry.ts";
+import { checkStorage, isQuotaFailure } from "./classify-errors.ts";
+import type { DurableObjectState, Socket } from "./cloudflare-types.ts";
+import { StoredDatabase } from "./storage/sqlite-database.ts";
+import { ensureSweepScheduled, sweepExpiredRecords } from "./storage/sweep-expired-records.ts";
+import { decodeTaggedJson } from "./tagged-json.ts";
+import { acceptSubscriber, createBufferedChannels } from "./websocket-channels.ts";
 import {
   type Answer,
   encodeResponse,
   PROTOCOL_VERSION,
   protocolVersionOf,
   versionMismatchError,
-} from "./protocol.ts";
-import { acceptSubscriber, createBufferedChannels } from "./sockets.ts";
-import { StoredDatabase } from "./storage/stored-database.ts";
-import { ensureSweepScheduled, sweepExpiredRecords } from "./storage/sweep.ts";
+} from "./wire-protocol.ts";
 
 /**
  * The Durable Object behind {@link durableObjectStore}. Export it from your Worker's main module, and declare it in the

@@ -1,3 +1,3 @@
+export type { HoldfastBinding } from "./cloudflare-types.ts";
 export { durableObjectStore } from "./durable-object-store.ts";
 export { HoldfastObject } from "./holdfast-object.ts";
-export type { HoldfastBinding } from "./platform.ts";

@@ -1,7 +1,7 @@
 import { systemClock } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
-import type { CommandCall } from "../memory/commands.ts";
-import type { HoldfastBinding } from "./platform.ts";
+import type { CommandCall } from "../memory/command-registry.ts";
+import type { HoldfastBinding } from "./cloudflare-types.ts";
 
 // Failed calls trigger more calls: waiters poll again, and cancellations are retried until the store responds. That
 // would keep an object overloaded, so after an overload error, we briefly reject most calls without sending them. The

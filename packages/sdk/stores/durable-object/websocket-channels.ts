@@ -1,7 +1,7 @@
 import type { Database } from "../memory/database/database.ts";
-import { sha1Hex } from "./digest.ts";
-import type { DurableObjectState, Socket } from "./platform.ts";
-import { versionHeaders } from "./protocol.ts";
+import type { DurableObjectState, Socket } from "./cloudflare-types.ts";
+import { sha1Hex } from "./sha1-hex.ts";
+import { versionHeaders } from "./wire-protocol.ts";
 
 // Channels are runtime-managed WebSockets, so they don't prevent hibernation. Each socket is tagged with its channel's
 // digest because tags are limited to 256 characters.

@@ -1,32 +1,32 @@
+import type { Claim, Target } from "../../core/commands/attempt-types.ts";
 import { ignoreUnreadable } from "../../core/commands/lock-scripts.ts";
-import type { Claim, Target } from "../../core/commands/target.ts";
-import { buildLockKeys } from "../../core/names.ts";
-import { isTaskLock } from "../../runs/commands/keys.ts";
+import { buildLockKeys } from "../../core/lock-names-and-keys.ts";
+import { isTaskLock } from "../../runs/commands/redis-key-names.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
 import type { CommandContext, Database } from "./database/database.ts";
-import { namesTable } from "./database/names.ts";
-import { first } from "./first.ts";
-import { runGuardedAction } from "./guard.ts";
-import { begin } from "./jobs/begin.ts";
-import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/combined.ts";
-import { finish } from "./jobs/finish.ts";
-import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
-import { readHistory, readJobs, readTaskRecord } from "./jobs/read.ts";
-import { removeJob } from "./jobs/remove.ts";
-import { forget, reopen } from "./jobs/reset.ts";
-import { readWithRunningAttempts } from "./jobs/running-attempt.ts";
-import { runLatchCommand } from "./latch.ts";
+import { namesTable } from "./database/lock-names-table.ts";
+import { runGuardedAction } from "./guard-command.ts";
+import { first } from "./is-first-command.ts";
+import { begin } from "./jobs/begin-attempt.ts";
+import { readWithRunningAttempts } from "./jobs/detect-crashed-attempts.ts";
+import { finish } from "./jobs/finish-attempt.ts";
+import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once-commands.ts";
+import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/piggyback-commands.ts";
+import { readHistory, readJobs, readTaskRecord } from "./jobs/read-commands.ts";
+import { removeJob } from "./jobs/remove-job.ts";
+import { forget, reopen } from "./jobs/reopen-and-forget.ts";
+import { runLatchCommand } from "./latch-command.ts";
 import { acquire } from "./lock/acquire.ts";
 import { acquireAll } from "./lock/acquire-all.ts";
-import { forceRelease, resize } from "./lock/admin.ts";
+import { forceRelease, resize } from "./lock/force-release-and-resize.ts";
 import { inspect, summarizeLock } from "./lock/inspect.ts";
-import { cancel, convert, extend, type LeaseExtension, release } from "./lock/leases.ts";
-import { findLock } from "./lock/lock.ts";
-import { acquireAndRead, writeAndRelease } from "./update.ts";
+import { cancel, convert, extend, type LeaseExtension, release } from "./lock/lease-commands.ts";
+import { findLock } from "./lock/lock-state.ts";
+import { acquireAndRead, writeAndRelease } from "./update-value-commands.ts";
 
 /**
  * Arguments and replies are plain data because they're also sent between a Worker and its Durable Object. Changing them
- * changes that protocol (`durable-object/protocol.ts`).
+ * changes that protocol (`durable-object/wire-protocol.ts`).
  */
 export const COMMANDS = {
   acquire,

@@ -1,7 +1,7 @@
 import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../../core/clock.ts";
 import type { MemoryDatabase } from "./database/database.ts";
-import { namesTable } from "./database/names.ts";
-import { findLock } from "./lock/lock.ts";
+import { namesTable } from "./database/lock-names-table.ts";
+import { findLock } from "./lock/lock-state.ts";
 
 // Tests can fake timers, `Date`, and `performance` independently (`node:test` never fakes `performance`). If a store
 // and its clients used different time sources, a lease could expire in the store while its holder still relied on it.

@@ -1,6 +1,6 @@
 import type { GuardReply, GuardRequest } from "../../core/commands/guard-command.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
-import type { Table } from "./database/table.ts";
+import type { Table } from "./database/expiring-table.ts";
 
 /** A user-supplied string. */
 export interface StoredValue {

@@ -1,6 +1,6 @@
 import type { FirstRequest } from "../../first/commands/first-command.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
-import type { Table } from "./database/table.ts";
+import type { Table } from "./database/expiring-table.ts";
 
 export interface FirstClaim {
   readonly callId: string;

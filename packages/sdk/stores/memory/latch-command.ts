@@ -1,7 +1,7 @@
-import { latchChannel } from "../../core/commands/channels.ts";
 import type { LatchAsk } from "../../core/commands/lock-commands.ts";
+import { latchChannel } from "../../core/commands/notification-channels.ts";
 import { type CommandContext, publish } from "./database/database.ts";
-import { kindMismatchError, namesTable } from "./database/names.ts";
+import { kindMismatchError, namesTable } from "./database/lock-names-table.ts";
 
 /** A latch is created by its first countdown. It opens at zero and stays open until it expires. */
 export interface Latch {

@@ -2,11 +2,11 @@ import { type Clock, checkClock } from "../../core/clock.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
 import type { StoreWithClock } from "../../core/store/shared-clock.ts";
 import type { Store } from "../../core/store/store.ts";
-import { checkKnown } from "../../core/validate.ts";
+import { checkKnown } from "../../core/validate-arguments.ts";
 import { createCommandStore } from "./client/command-store.ts";
-import { executeCommand } from "./commands.ts";
+import { executeCommand } from "./command-registry.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";
-import { createFakeTimerAwareClock, createStoreTimeSource, watchLeaseEnds } from "./time.ts";
+import { createFakeTimerAwareClock, createStoreTimeSource, watchLeaseEnds } from "./fake-timer-clock.ts";
 
 /** Options for `memoryStore`. */
 export interface MemoryStoreOptions {

@@ -1,14 +1,14 @@
+import type { Claim } from "../../core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../core/commands/lease-commands.ts";
-import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../core/commands/piggyback.ts";
-import type { Claim } from "../../core/commands/target.ts";
-import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/value-commands.ts";
+import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../core/commands/piggyback-scripts.ts";
+import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/update-value-commands.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
-import type { Table } from "./database/table.ts";
-import { valuesTable } from "./guard.ts";
+import type { Table } from "./database/expiring-table.ts";
+import { valuesTable } from "./guard-command.ts";
 import { acquire } from "./lock/acquire.ts";
 import { findOwnLease } from "./lock/holders.ts";
-import { release } from "./lock/leases.ts";
-import { findLock, type LockRequest } from "./lock/lock.ts";
+import { release } from "./lock/lease-commands.ts";
+import { findLock, type LockRequest } from "./lock/lock-state.ts";
 
 // `locks.update` piggybacks its read on the acquire and its write on the release.
 

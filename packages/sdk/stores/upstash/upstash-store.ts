@@ -16,9 +16,9 @@ import {
   traitsOf,
   wrongClient,
 } from "../../core/store/index.ts";
-import { notConfiguredError } from "../../core/store/not-configured.ts";
-import { redactToken, withExplanation } from "../../core/store/redact.ts";
-import { createStatusFinder, type Endpoint, type FindStatus } from "./hidden-status.ts";
+import { notConfiguredError } from "../../core/store/missing-config-errors.ts";
+import { redactToken, withExplanation } from "../../core/store/redact-secrets.ts";
+import { createStatusFinder, type Endpoint, type FindStatus } from "./recover-http-status.ts";
 import { applySyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */

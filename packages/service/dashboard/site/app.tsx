@@ -1,26 +1,26 @@
 import { useSignal } from "@preact/signals";
 import { render } from "preact";
 import { useEffect } from "preact/hooks";
-import "./styles/tokens.css";
+import "./styles/design-tokens.css";
 import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/table.css";
-import "./styles/lock.css";
+import "./styles/lock-details.css";
 import "./styles/chart.css";
 import "./styles/dialog.css";
-import "./styles/stuck.css";
+import "./styles/problems-panel.css";
 import "./styles/responsive.css";
 import "./styles/jobs.css";
-import "./styles/once.css";
+import "./styles/once-keys.css";
 import type { ApiError } from "./api/client.ts";
-import { FormDialog } from "./components/dialog.tsx";
-import { escapeInvisible, TIME_ZONE } from "./components/format.ts";
-import { EmptyState } from "./components/primitives.tsx";
+import { FormDialog } from "./components/form-dialog.tsx";
+import { escapeInvisible, TIME_ZONE } from "./components/formatters.ts";
 import { type Color, StatusIcon } from "./components/status-icons.tsx";
-import { SafeText } from "./components/text.tsx";
+import { EmptyState } from "./components/ui-primitives.tsx";
+import { SafeText } from "./components/untrusted-text.tsx";
 import icon from "./icon.svg";
-import { isIdle } from "./state/idle.ts";
-import { type EventStreamState, eventStreamState } from "./state/live.ts";
+import { isIdle } from "./state/idle-detection.ts";
+import { type EventStreamState, eventStreamState } from "./state/lock-event-stream.ts";
 import { type Route, route, setViewParams, viewParams } from "./state/route.ts";
 import {
   outageError,
@@ -31,13 +31,13 @@ import {
   switchTenant,
   TENANT_PATTERN,
 } from "./state/session.ts";
-import { AuditView } from "./views/audit.tsx";
-import { JobView } from "./views/job.tsx";
-import { JobsView } from "./views/jobs.tsx";
-import { ApiKeysView } from "./views/keys.tsx";
-import { LockView } from "./views/lock.tsx";
-import { LocksView } from "./views/locks.tsx";
-import { OnceView } from "./views/once.tsx";
+import { ApiKeysView } from "./views/api-keys.tsx";
+import { AuditView } from "./views/audit-log.tsx";
+import { JobView } from "./views/job-details.tsx";
+import { JobsView } from "./views/job-list.tsx";
+import { LockView } from "./views/lock-details.tsx";
+import { LocksView } from "./views/lock-list.tsx";
+import { OnceView } from "./views/once-key-search.tsx";
 import { OverviewView } from "./views/overview.tsx";
 import { SignInView } from "./views/sign-in.tsx";
 

@@ -1,7 +1,7 @@
 import type { Scope } from "../shared-types.ts";
 import { jobRoutes } from "./jobs.ts";
 import { lockRoutes } from "./locks.ts";
-import { operationRoutes } from "./operations.ts";
+import { operationRoutes } from "./monitoring-and-accounts.ts";
 
 /** Route definitions, used to validate requests and generate /openapi.json and the client's types. */
 export const routes = { ...lockRoutes, ...jobRoutes, ...operationRoutes } as const;

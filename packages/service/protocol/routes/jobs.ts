@@ -1,6 +1,6 @@
-import * as jobs from "../jobs.ts";
-import * as tasks from "../tasks.ts";
-import { jsonBody, jsonResponse, requiresScope, route } from "./helpers.ts";
+import * as jobs from "../job-schemas.ts";
+import * as tasks from "../task-schemas.ts";
+import { jsonBody, jsonResponse, requiresScope, route } from "./route-builders.ts";
 
 export const jobRoutes = {
   beginTask: route(

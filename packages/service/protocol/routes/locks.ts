@@ -1,7 +1,7 @@
-import * as acquireSchemas from "../acquire.ts";
-import * as inspectSchemas from "../inspect.ts";
-import * as leaseSchemas from "../leases.ts";
-import { idempotent, jsonBody, jsonResponse, nameParams, requiresScope, route } from "./helpers.ts";
+import * as acquireSchemas from "../acquire-schemas.ts";
+import * as inspectSchemas from "../inspect-schemas.ts";
+import * as leaseSchemas from "../lease-schemas.ts";
+import { idempotent, jsonBody, jsonResponse, nameParams, requiresScope, route } from "./route-builders.ts";
 
 export const lockRoutes = {
   acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {

@@ -1,10 +1,17 @@
 import { z } from "@hono/zod-openapi";
-import * as accounts from "../accounts.ts";
-import * as history from "../history.ts";
-import * as inspectSchemas from "../inspect.ts";
-import * as leaseSchemas from "../leases.ts";
-import * as watchSchemas from "../watch.ts";
-import { jsonBody, jsonResponse, requiresScope, route, SERVER_PROBLEMS, streamResponse } from "./helpers.ts";
+import * as accounts from "../account-schemas.ts";
+import * as history from "../history-schemas.ts";
+import * as inspectSchemas from "../inspect-schemas.ts";
+import * as leaseSchemas from "../lease-schemas.ts";
+import * as watchSchemas from "../watch-schemas.ts";
+import {
+  jsonBody,
+  jsonResponse,
+  requiresScope,
+  route,
+  SERVER_PROBLEMS,
+  streamResponse,
+} from "./route-builders.ts";
 
 export const operationRoutes = {
   health: route("get", "/healthz", "getHealth", "Check whether the service can accept requests", {

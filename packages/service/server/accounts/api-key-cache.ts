@@ -1,8 +1,8 @@
 import { BoundedMap } from "../instance/bounded-map.ts";
-import type { Service } from "../instance/service.ts";
-import { perService } from "../instance/service.ts";
-import { Problem } from "../problem.ts";
-import { findKey, type KeyRecord } from "./key-records.ts";
+import type { Service } from "../instance/service-state.ts";
+import { perService } from "../instance/service-state.ts";
+import { Problem } from "../problem-response.ts";
+import { findKey, type KeyRecord } from "./api-key-records.ts";
 
 /** Caches API keys so most requests skip the lookup. Requests share cached data, but never an in-flight read. */
 

@@ -1,9 +1,9 @@
-import { inBackground } from "../background.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { awaitReply } from "../instance/database.ts";
-import type { Service } from "../instance/service.ts";
-import { mapPerService } from "../instance/service.ts";
-import { lastUsedKey } from "./key-records.ts";
+import { inBackground } from "../background-tasks.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import type { Service } from "../instance/service-state.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import { lastUsedKey } from "./api-key-records.ts";
 
 /** Records when each key was last used, to the minute, so that unused keys can be found and revoked. */
 

@@ -1,8 +1,13 @@
 import { z } from "@hono/zod-openapi";
 import { type KeyInfo, keyInfo, type Scope } from "../../protocol/index.ts";
-import { randomToken } from "../digest.ts";
-import { awaitReply, newerFormatProblem, parseStoredObject, QueuedReply } from "../instance/database.ts";
-import type { Service } from "../instance/service.ts";
+import {
+  awaitReply,
+  newerFormatProblem,
+  parseStoredObject,
+  QueuedReply,
+} from "../instance/database-replies.ts";
+import type { Service } from "../instance/service-state.ts";
+import { randomToken } from "../tokens-and-hashes.ts";
 
 /** Contains the key's SHA-256 hash, never the key itself. */
 

@@ -1,13 +1,13 @@
 import { sha256 } from "@holdfast/sdk/internal";
 import manifest from "../../../../package.json" with { type: "json" };
 import type { CreatedKey, KeyInfo, Me } from "../../protocol/index.ts";
-import { cachePerTenant } from "../instance/cached.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { cachePerTenant } from "../instance/per-tenant-cache.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, Problem, validationProblem } from "../problem.ts";
-import { recordAuditEntry } from "./audit.ts";
-import { evictKey } from "./key-cache.ts";
+import { invalidToken, Problem, validationProblem } from "../problem-response.ts";
+import { evictKey } from "./api-key-cache.ts";
+import { readLastUsedTimes } from "./api-key-last-used.ts";
 import {
   findKey,
   type KeyRecord,
@@ -16,8 +16,8 @@ import {
   newKey,
   putKey,
   removeKeys,
-} from "./key-records.ts";
-import { readLastUsedTimes } from "./last-used.ts";
+} from "./api-key-records.ts";
+import { recordAuditEntry } from "./audit-log.ts";
 import {
   checkTenantLength,
   findMissingPermission,

@@ -1,12 +1,12 @@
 import type { AuditEntry } from "../../protocol/index.ts";
-import { inBackground } from "../background.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { awaitReply, findField, readStoredObject } from "../instance/database.ts";
-import { mapPerService } from "../instance/service.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { inBackground } from "../background-tasks.ts";
+import { awaitReply, findField, readStoredObject } from "../instance/database-replies.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
 import type { Principal } from "../options/options.ts";
-import { Problem } from "../problem.ts";
-import { parseKeyId } from "./key-records.ts";
+import { Problem } from "../problem-response.ts";
+import { parseKeyId } from "./api-key-records.ts";
 import { canAccessName } from "./permissions.ts";
 
 /** The audit log records privileged actions, without secrets, in one stream per tenant with size and time limits. */

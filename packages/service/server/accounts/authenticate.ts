@@ -1,15 +1,15 @@
 import { sameDigest, sha256 } from "@holdfast/sdk/internal";
 import { Ratelimit } from "@upstash/ratelimit";
 import type { MiddlewareHandler } from "hono";
-import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
-import type { Service } from "../instance/service.ts";
-import { mapPerService } from "../instance/service.ts";
+import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
+import type { Service } from "../instance/service-state.ts";
+import { mapPerService } from "../instance/service-state.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, missingToken, Problem } from "../problem.ts";
-import { looksLikeJwt, verifyJwt } from "./jwt.ts";
-import { lookUpKey } from "./key-cache.ts";
-import { type KeyRecord, parseKeyId } from "./key-records.ts";
+import { invalidToken, missingToken, Problem } from "../problem-response.ts";
+import { lookUpKey } from "./api-key-cache.ts";
+import { type KeyRecord, parseKeyId } from "./api-key-records.ts";
 import { TENANT_HEADER, withTenant } from "./permissions.ts";
+import { looksLikeJwt, verifyJwt } from "./verify-jwt.ts";
 
 /** No API key is this long, and HTTP servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;

@@ -1,8 +1,8 @@
 import type { JWTPayload } from "jose";
 import { lockName, prefix } from "../../protocol/index.ts";
-import type { CheckedIssuer } from "../options/jwt.ts";
+import type { CheckedIssuer } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
-import { Problem } from "../problem.ts";
+import { Problem } from "../problem-response.ts";
 import { canAccessPrefix, intersectPrefixes } from "./permissions.ts";
 
 const MAX_PREFIXES = 20;

@@ -1,11 +1,11 @@
 import { canAccessName, canAccessPrefix } from "../../protocol/allowed-names.ts";
 import { type CreateKeyRequest, type Scope, tenant as tenantName } from "../../protocol/index.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import type { Service } from "../instance/service.ts";
-import { maxTenantLength } from "../options/jwt.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import type { Service } from "../instance/service-state.ts";
+import { maxTenantLength } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
-import { invalidToken, missingScope, Problem, validationProblem } from "../problem.ts";
-import { parseOrThrow } from "../validate.ts";
+import { invalidToken, missingScope, Problem, validationProblem } from "../problem-response.ts";
+import { parseOrThrow } from "../validate-input.ts";
 
 /** Scopes are independent: locks:admin alone can't acquire or read locks. */
 

@@ -12,13 +12,13 @@ import {
   jwtVerify,
 } from "jose";
 import type { Scope } from "../../protocol/index.ts";
-import type { Service } from "../instance/service.ts";
-import { perService } from "../instance/service.ts";
-import type { CheckedIssuer } from "../options/jwt.ts";
+import type { Service } from "../instance/service-state.ts";
+import { perService } from "../instance/service-state.ts";
+import type { CheckedIssuer } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
-import { describeFetchError, describeResponse } from "../outbound-errors.ts";
-import { invalidToken, Problem } from "../problem.ts";
-import { readAllowedNames } from "./jwt-names.ts";
+import { describeFetchError, describeResponse } from "../outbound-request-errors.ts";
+import { invalidToken, Problem } from "../problem-response.ts";
+import { readAllowedNames } from "./jwt-allowed-names.ts";
 
 const getVerifiers = /* @__PURE__ */ perService(
   ({ options }) =>

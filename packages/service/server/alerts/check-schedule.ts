@@ -1,8 +1,8 @@
 import { failedRunsKey } from "@holdfast/sdk/internal";
-import { isHistoryIdle } from "../history/skip-reads.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { perService } from "../instance/service.ts";
-import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import { isHistoryIdle } from "../history/skip-idle-reads.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import { perService } from "../instance/service-state.ts";
+import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
 import { RECORD_INTERVAL_MS } from "../inventory/lock-index.ts";
 
 /**

@@ -1,18 +1,18 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { latestEvents } from "../history/entries.ts";
-import { readNextExpiry } from "../history/position.ts";
-import { processHistory } from "../history/processing.ts";
-import { databaseProblem } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { type AllJobs, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/jobs.ts";
+import { processHistory } from "../history/process-events.ts";
+import { readNextExpiry } from "../history/processing-checkpoint.ts";
+import { latestEvents } from "../history/read-stream-entries.ts";
+import { databaseProblem } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import type { ScanStatus } from "../inventory/database-scan.ts";
 import { mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
-import { type AllLocks, readLocks } from "../inventory/locks.ts";
-import type { ScanStatus } from "../inventory/scan.ts";
+import { type AllJobs, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/read-jobs.ts";
+import { type AllLocks, readLocks } from "../inventory/read-locks.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { MAX_LOSSES_PER_CHECK } from "./alert.ts";
-import { type CheckPlan, latestFailure } from "./schedule.ts";
-import { reportAlertError } from "./send.ts";
-import { type CheckResult, DEFAULT_HELD_MS, DEFAULT_WAITED_MS } from "./state.ts";
+import { type CheckPlan, latestFailure } from "./check-schedule.ts";
+import { MAX_LOSSES_PER_CHECK } from "./create-alert.ts";
+import { type CheckResult, DEFAULT_HELD_MS, DEFAULT_WAITED_MS } from "./evaluate-rules.ts";
+import { reportAlertError } from "./send-webhooks.ts";
 
 /** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
 const MAX_CHECK_INTERVAL_MS = 300_000;

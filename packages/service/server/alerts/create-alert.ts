@@ -1,5 +1,5 @@
 import type { AlertsOptions } from "../options/alerts.ts";
-import type { AlertRule, Finding } from "./problems.ts";
+import type { AlertRule, Finding } from "./describe-problems.ts";
 
 /** A webhook payload describing one problem, or multiple problems of the same kind. */
 export interface Alert {

@@ -1,9 +1,9 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import type { JobSnapshot } from "../inventory/jobs.ts";
 import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
+import type { JobSnapshot } from "../inventory/read-jobs.ts";
 
-// Keys and message text for problems. state.ts decides what counts as a problem.
+// Keys and message text for problems. evaluate-rules.ts decides what counts as a problem.
 
 export type AlertRule = "failed" | "overdue" | "held" | "waited" | "loss";
 

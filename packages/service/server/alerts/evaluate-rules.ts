@@ -1,6 +1,6 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { hasFailed, type JobSnapshot } from "../inventory/jobs.ts";
 import { isElectionLock, type LockSnapshot, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
+import { hasFailed, type JobSnapshot } from "../inventory/read-jobs.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
   type AlertRule,
@@ -11,7 +11,7 @@ import {
   longHoldProblem,
   longWaitKey,
   longWaitProblem,
-} from "./problems.ts";
+} from "./describe-problems.ts";
 
 /**
  * The only place that decides when alerts open and resolve. Both require evidence; otherwise an alert is unchanged.

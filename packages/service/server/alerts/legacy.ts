@@ -1,6 +1,6 @@
 // Only for open alerts stored by earlier builds.
 
-import type { Alert } from "./alert.ts";
+import type { Alert } from "./create-alert.ts";
 
 /** Earlier builds didn't store per-problem start times, so use the alert's. */
 export const legacySince = (alert: Alert): Alert["since"] => alert.since;

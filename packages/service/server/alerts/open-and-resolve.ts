@@ -1,9 +1,9 @@
-import { isIdAfter } from "../history/entries.ts";
+import { isIdAfter } from "../history/read-stream-entries.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { type Alert, createAlert } from "./alert.ts";
+import { type Alert, createAlert } from "./create-alert.ts";
+import { type AlertRule, type Finding, lossProblem } from "./describe-problems.ts";
+import { type CheckResult, findProblemStates, findProblems } from "./evaluate-rules.ts";
 import { legacySince } from "./legacy.ts";
-import { type AlertRule, type Finding, lossProblem } from "./problems.ts";
-import { type CheckResult, findProblemStates, findProblems } from "./state.ts";
 
 /** The stored record of what a webhook was sent. Later versions may add fields. */
 export interface ReportedState {

@@ -1,20 +1,20 @@
 import { getRuntimeKey } from "hono/adapter";
-import { databaseProblem } from "../instance/database.ts";
-import { perService } from "../instance/service.ts";
-import { forTenant, type TenantContext } from "../instance/tenant.ts";
-import { INVENTORY_READ_REQUESTS } from "../inventory/locks.ts";
-import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
-import { MAX_TENANTS, readTenants } from "../inventory/tenants.ts";
+import { databaseProblem } from "../instance/database-replies.ts";
+import { perService } from "../instance/service-state.ts";
+import { forTenant, type TenantContext } from "../instance/tenant-context.ts";
+import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts";
+import { INVENTORY_READ_REQUESTS } from "../inventory/read-locks.ts";
+import { MAX_TENANTS, readTenants } from "../inventory/read-tenants.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { checkTenant } from "./check-tenant.ts";
 import {
   type CheckPlan,
   isCheckDue,
   readCheckTriggers,
   storePlans,
   wasActiveSinceCheck,
-} from "./schedule.ts";
-import { REQUESTS_PER_SEND, reportAlertError, sendChanges } from "./send.ts";
+} from "./check-schedule.ts";
+import { checkTenant } from "./check-tenant.ts";
+import { REQUESTS_PER_SEND, reportAlertError, sendChanges } from "./send-webhooks.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const MIN_CHECK_INTERVAL_MS = 55_000;

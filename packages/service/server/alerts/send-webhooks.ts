@@ -1,13 +1,18 @@
 import { notify } from "@holdfast/sdk/internal";
-import { attemptHash } from "../digest.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { forTenant, type TenantContext } from "../instance/tenant.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import { forTenant, type TenantContext } from "../instance/tenant-context.ts";
 import type { AlertsOptions, AlertWebhook } from "../options/alerts.ts";
 import { isPrivateHost } from "../options/private-addresses.ts";
-import { describeFetchError, describeResponse } from "../outbound-errors.ts";
-import { type AlertChanges, EMPTY_REPORTED_STATE, findChanges, type ReportedState } from "./changes.ts";
-import { buildWebhookMessage } from "./message.ts";
-import type { CheckResult } from "./state.ts";
+import { describeFetchError, describeResponse } from "../outbound-request-errors.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import type { CheckResult } from "./evaluate-rules.ts";
+import {
+  type AlertChanges,
+  EMPTY_REPORTED_STATE,
+  findChanges,
+  type ReportedState,
+} from "./open-and-resolve.ts";
+import { buildWebhookMessage } from "./webhook-message.ts";
 
 /** Database requests needed to send alerts and store the plans. */
 export const REQUESTS_PER_SEND = 4;

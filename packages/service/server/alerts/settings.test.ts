@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { type AlertsOptions, checkAlertsOptions } from "../options/alerts.ts";
 import { isPrivateHost } from "../options/private-addresses.ts";
-import { createSignatureHeader } from "./signatures.ts";
+import { createSignatureHeader } from "./webhook-signatures.ts";
 
 /** No requests are sent to these hosts. */
 

@@ -1,6 +1,6 @@
-import { chunk } from "../arrays.ts";
+import { chunk } from "../array-helpers.ts";
 import type { AlertWebhook } from "../options/alerts.ts";
-import { createSignatureHeader } from "./signatures.ts";
+import { createSignatureHeader } from "./webhook-signatures.ts";
 
 const JSON_HEADERS = { "content-type": "application/json" };
 

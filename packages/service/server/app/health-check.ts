@@ -1,10 +1,10 @@
 import { createLocks, restStore } from "@holdfast/sdk";
 import { getRuntimeKey } from "hono/adapter";
-import { readCheckTriggers } from "../alerts/schedule.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { perService } from "../instance/service.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { stoppingProblem } from "../locks/delivery.ts";
+import { readCheckTriggers } from "../alerts/check-schedule.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { perService } from "../instance/service-state.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { stoppingProblem } from "../locks/deliver-lease.ts";
 
 /** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const PROBE_CACHE_MS = 1000;

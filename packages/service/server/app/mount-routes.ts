@@ -1,24 +1,24 @@
 import { routes, scopeOf } from "../../protocol/index.ts";
-import { listAudit } from "../accounts/audit.ts";
-import { createKey, listKeys, me, revokeKey } from "../accounts/key-routes.ts";
+import { createKey, listKeys, me, revokeKey } from "../accounts/api-key-routes.ts";
+import { listAudit } from "../accounts/audit-log.ts";
 import { checkName, requireScope } from "../accounts/permissions.ts";
 import { history } from "../history/find-events.ts";
-import { streamEvents } from "../history/live-stream.ts";
-import type { Handler, Handlers, Route, ServiceApp, ServiceContext } from "../instance/context.ts";
+import { streamEvents } from "../history/live-event-stream.ts";
+import type { Handler, Handlers, Route, ServiceApp, ServiceContext } from "../instance/handler-types.ts";
 import { jobHandlers } from "../jobs/routes.ts";
 import * as acquiring from "../locks/acquire.ts";
-import { breakLock, resize } from "../locks/admin.ts";
+import { breakLock, resize } from "../locks/force-release-and-resize.ts";
 import { inspect, listNodes } from "../locks/inspect.ts";
-import * as holding from "../locks/leases.ts";
+import * as holding from "../locks/lease-handlers.ts";
 import { listLocks } from "../locks/list.ts";
-import { wakeUps } from "../locks/wake-ups.ts";
+import { wakeUps } from "../locks/wake-up-stream.ts";
 import { watch, watchOnce } from "../locks/watch.ts";
-import { getMetrics } from "../overview/metrics.ts";
-import { getOverview } from "../overview/overview.ts";
-import { listStuck } from "../overview/stuck.ts";
-import { Problem } from "../problem.ts";
-import { parseOrThrow, readBody, readQuery } from "../validate.ts";
-import { checkHealth } from "./health.ts";
+import { getOverview } from "../overview/lock-stats-endpoint.ts";
+import { getMetrics } from "../overview/metrics-endpoint.ts";
+import { listStuck } from "../overview/stuck-locks-and-jobs.ts";
+import { Problem } from "../problem-response.ts";
+import { parseOrThrow, readBody, readQuery } from "../validate-input.ts";
+import { checkHealth } from "./health-check.ts";
 
 export function mountRoutes(app: ServiceApp): void {
   const handlers: Handlers = {

@@ -1,10 +1,10 @@
 import type { Hono } from "hono";
 import { afterEach, expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
-import { jsonLogs, type RequestEvent, type ServiceEvent } from "../options/events.ts";
+import { jsonLogs, type RequestEvent, type ServiceEvent } from "../options/service-events.ts";
 import { OPERATOR_KEY, OPERATOR_REQUEST_INIT, send, sendAndWait, testService } from "../test-service.ts";
 import { lockService } from "./lock-service.ts";
-import { parseTraceparent } from "./observe.ts";
+import { parseTraceparent } from "./observe-request.ts";
 
 const service = testService();
 afterEach(() => vi.restoreAllMocks());

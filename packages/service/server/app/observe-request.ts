@@ -1,13 +1,13 @@
 import { matchedEntries, notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
-import { auditRejection } from "../accounts/audit.ts";
-import { recordKeyUse } from "../accounts/last-used.ts";
-import { checkAlertsIfDue } from "../alerts/check.ts";
-import { processHistoryIfDue } from "../history/processing.ts";
-import type { ServiceContext, ServiceEnv } from "../instance/context.ts";
-import { formatUnexpectedError, toProblem } from "../instance/errors.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { recordKeyUse } from "../accounts/api-key-last-used.ts";
+import { auditRejection } from "../accounts/audit-log.ts";
+import { checkAlertsIfDue } from "../alerts/run-checks.ts";
+import { processHistoryIfDue } from "../history/process-events.ts";
+import { formatUnexpectedError, toProblem } from "../instance/error-to-problem.ts";
+import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
 
 const MAX_NAME_LENGTH = 512;
 

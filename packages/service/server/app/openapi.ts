@@ -1,5 +1,5 @@
 import { PROBLEMS } from "../../protocol/index.ts";
-import type { ServiceApp } from "../instance/context.ts";
+import type { ServiceApp } from "../instance/handler-types.ts";
 
 const DOCUMENT_PATH = "/openapi.json";
 

@@ -1,9 +1,9 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { mapPerService } from "../instance/service.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { encodeAnnouncement } from "./announcements.ts";
-import { counterIncrements } from "./counters.ts";
-import { EVENT_FIELD } from "./entries.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { encodeAnnouncement } from "./change-announcements.ts";
+import { counterIncrements } from "./event-counters.ts";
+import { EVENT_FIELD } from "./read-stream-entries.ts";
 
 // Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. If
 // Redis's replies show that a key was missing (after a flush, for example), the TTL is set right away. Writes use a

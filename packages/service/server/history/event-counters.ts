@@ -1,5 +1,5 @@
 import { type LockEventBody, lockEvent } from "../../protocol/index.ts";
-import { formatMetricFamily, formatSample, type Labels } from "../prometheus.ts";
+import { formatMetricFamily, formatSample, type Labels } from "../prometheus-format.ts";
 
 /**
  * Counters live in a Redis hash because isolates share only the database. An event with a duration updates a histogram

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { AuditEntry, HistoryBody, LockEventBody, OverviewBody } from "../../protocol/index.ts";
-import { attemptHash } from "../digest.ts";
 import { fenceAt, type LockApp, lockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
-import type { EventInput } from "./record.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import type { EventInput } from "./record-events.ts";
 
 const service = testService();
 const history = async (app: LockApp, name: string): Promise<LockEventBody[]> =>

@@ -1,10 +1,10 @@
 import { storeConnection } from "@holdfast/sdk/commands";
 import { ignoreUnreadable } from "@holdfast/sdk/internal";
-import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { batchedLockStore } from "../instance/tenant.ts";
+import { MAX_HOLDERS, timeLimits } from "../instance/store-request-limits.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { batchedLockStore } from "../instance/tenant-context.ts";
 import type { HoldsByHolder, LeaseHold } from "./held-leases.ts";
-import { withLocalRenewals, withStoredRenewal } from "./renewals.ts";
+import { withLocalRenewals, withStoredRenewal } from "./lease-renewals.ts";
 import type { NewEvent } from "./write-events.ts";
 
 /** Maximum number of locks checked for expired leases per step. */

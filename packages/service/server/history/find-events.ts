@@ -1,9 +1,13 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { intersectPrefixes } from "../accounts/permissions.ts";
-import type { Handler } from "../instance/context.ts";
-import { awaitReply } from "../instance/database.ts";
-import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { Handler } from "../instance/handler-types.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import type { Principal } from "../options/options.ts";
+import { readLatestEvents } from "./latest-events.ts";
+import { findIndexedIds } from "./lock-name-index.ts";
+import { catchUpOnHistory } from "./process-events.ts";
+import { readPosition } from "./processing-checkpoint.ts";
 import {
   createEventFilter,
   decodeEvents,
@@ -12,11 +16,7 @@ import {
   PAGE_SIZE,
   readPagesBackward,
   type StreamEntries,
-} from "./entries.ts";
-import { readLatestEvents } from "./latest-events.ts";
-import { findIndexedIds } from "./name-index.ts";
-import { readPosition } from "./position.ts";
-import { catchUpOnHistory } from "./processing.ts";
+} from "./read-stream-entries.ts";
 
 export const history: Handler<"history"> = async (c, { query: { since = 0, holder, ...search } }) => {
   const { service, principal } = c.var;

@@ -1,8 +1,8 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { EVENT_TYPES } from "../../protocol/shared-types.ts";
-import type { Command } from "../instance/database.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import type { Command } from "../instance/database-replies.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 import { legacyHoldFields } from "./legacy.ts";
 
 export interface LeaseHold {

@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from "vitest";
 import type { HistoryBody, LockEventBody, LockPageBody, OverviewBody } from "../../protocol/index.ts";
-import { attemptHash } from "../digest.ts";
-import type { ServiceEvent } from "../options/events.ts";
+import type { ServiceEvent } from "../options/service-events.ts";
 import { createReaderHeaders, fenceAt, type LockApp, lockApp, testService } from "../test-service.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
 import { holderFilter } from "./find-events.ts";
 import { readActors } from "./held-leases.ts";
-import type { EventInput } from "./record.ts";
+import type { EventInput } from "./record-events.ts";
 
 const service = testService();
 

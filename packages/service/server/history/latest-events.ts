@@ -1,8 +1,8 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { chunk, groupBy } from "../arrays.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { isIdAfter } from "./entries.ts";
+import { chunk, groupBy } from "../array-helpers.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { isIdAfter } from "./read-stream-entries.ts";
 
 /**
  * Keeps each lock's latest events. All locks share one history, so busy locks would otherwise push out a rarely used

@@ -1,8 +1,8 @@
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { mapPerService } from "../instance/service.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 import type { HoldsByHolder, LeaseHold } from "./held-leases.ts";
-import { DAY_MS } from "./minute-stats.ts";
+import { DAY_MS } from "./per-minute-stats.ts";
 
 // Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, so it
 // doesn't have to inspect those locks. It also periodically writes a lease's latest renewal to the database, so other

@@ -2,8 +2,8 @@ import type { FaultRequest } from "@holdfast/dev/gateway";
 import { createParser, type EventSourceMessage } from "eventsource-parser";
 import { expect, test, vi } from "vitest";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { getService } from "../instance/service.ts";
-import type { ServiceEvent } from "../options/events.ts";
+import { getService } from "../instance/service-state.ts";
+import type { ServiceEvent } from "../options/service-events.ts";
 import {
   createReaderHeaders,
   type LockApp,
@@ -13,9 +13,9 @@ import {
   testService,
   WAIT_OPTIONS,
 } from "../test-service.ts";
-import { createEventFilter } from "./entries.ts";
-import { EventFeed } from "./feed.ts";
-import { followHistory } from "./live-stream.ts";
+import { followHistory } from "./live-event-stream.ts";
+import { createEventFilter } from "./read-stream-entries.ts";
+import { EventFeed } from "./shared-event-feed.ts";
 
 const service = testService();
 

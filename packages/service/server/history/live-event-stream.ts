@@ -1,16 +1,16 @@
 import { notify } from "@holdfast/sdk/internal";
 import { getRuntimeKey } from "hono/adapter";
 import type { LockEventBody } from "../../protocol/index.ts";
+import { sleepUnlessAborted } from "../abortable-sleep.ts";
 import { msUntilExpiry } from "../accounts/permissions.ts";
-import { endOnDisconnect } from "../disconnect.ts";
-import type { Handler } from "../instance/context.ts";
-import { databaseProblem } from "../instance/database.ts";
-import type { Service } from "../instance/service.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { validationProblem } from "../problem.ts";
-import { sleepUnlessAborted } from "../timing.ts";
-import { createEventFilter, mayBeTrimmedAfter } from "./entries.ts";
-import { joinFeed } from "./feed.ts";
+import { endOnDisconnect } from "../client-disconnect.ts";
+import { databaseProblem } from "../instance/database-replies.ts";
+import type { Handler } from "../instance/handler-types.ts";
+import type { Service } from "../instance/service-state.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { validationProblem } from "../problem-response.ts";
+import { createEventFilter, mayBeTrimmedAfter } from "./read-stream-entries.ts";
+import { joinFeed } from "./shared-event-feed.ts";
 
 /** Free-plan Workers can send only 50 subrequests. The stream ends before that, and the client resumes it. */
 const MAX_WORKER_READS = 36;

@@ -1,8 +1,8 @@
 import { encodeName } from "@holdfast/sdk/commands";
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { Command } from "../instance/database.ts";
-import { awaitReply } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import type { Command } from "../instance/database-replies.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 
 /**
  * An index for finding one lock's events among 100,000. Each sorted set holds "name id" members for one segment of the
@@ -11,7 +11,7 @@ import type { TenantContext } from "../instance/tenant.ts";
 
 const SET_COUNT = 10;
 const MIN_EVENTS_PER_SET = 1000;
-/** The highest code point. Names with a given prefix sort between `prefix` and `prefix + LAST`. */
+/** The highest code point. Names with a given prefix sort between `prefix` and `prefix + MAX_CODE_POINT`. */
 const MAX_CODE_POINT = "\u{10ffff}";
 
 /** @param processedCount - How many history events were processed before `events`. */

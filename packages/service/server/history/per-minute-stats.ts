@@ -1,8 +1,8 @@
 import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
-import { groupBy } from "../arrays.ts";
-import type { Command } from "../instance/database.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import { groupBy } from "../array-helpers.ts";
+import type { Command } from "../instance/database-replies.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 
 export const MINUTE_MS = 60_000;
 

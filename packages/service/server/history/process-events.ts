@@ -1,18 +1,18 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { groupBy } from "../arrays.ts";
-import { inBackground } from "../background.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { mapPerService } from "../instance/service.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { eventsAfter, mayBeTrimmedAfter } from "./entries.ts";
-import { EXPIRY_GRACE_MS, findExpiredLeases, MAX_LOCKS_PER_STEP } from "./expiries.ts";
+import { groupBy } from "../array-helpers.ts";
+import { inBackground } from "../background-tasks.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { EXPIRY_GRACE_MS, findExpiredLeases, MAX_LOCKS_PER_STEP } from "./expired-leases.ts";
 import { applyEventsToHolds, findUnmatchedEnds, holdUpdateCommands, readHolds } from "./held-leases.ts";
 import { storeLatestEvents } from "./latest-events.ts";
-import { minuteStatsCommands } from "./minute-stats.ts";
-import { indexCommands } from "./name-index.ts";
-import { type HistoryPosition, readPositionAndDueLocks, storeStep } from "./position.ts";
-import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-reads.ts";
+import { indexCommands } from "./lock-name-index.ts";
+import { minuteStatsCommands } from "./per-minute-stats.ts";
+import { type HistoryPosition, readPositionAndDueLocks, storeStep } from "./processing-checkpoint.ts";
+import { eventsAfter, mayBeTrimmedAfter } from "./read-stream-entries.ts";
+import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-idle-reads.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
 /** How many steps a history request waits for. The rest run in the background. */

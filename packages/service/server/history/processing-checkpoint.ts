@@ -1,7 +1,7 @@
-import { chunk } from "../arrays.ts";
-import type { Command } from "../instance/database.ts";
-import { awaitReply } from "../instance/database.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import { chunk } from "../array-helpers.ts";
+import type { Command } from "../instance/database-replies.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 import type { Ended } from "./held-leases.ts";
 
 /** One script atomically stores a step's results and the new history position, so each event is counted once. */

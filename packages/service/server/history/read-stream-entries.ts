@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { awaitReply, findField, readStoredObject } from "../instance/database.ts";
-import type { Service } from "../instance/service.ts";
+import { awaitReply, findField, readStoredObject } from "../instance/database-replies.ts";
+import type { Service } from "../instance/service-state.ts";
 import type { Principal } from "../options/options.ts";
 
 export const PAGE_SIZE = 1000;

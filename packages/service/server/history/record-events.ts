@@ -1,8 +1,8 @@
-import { toActor } from "../accounts/audit.ts";
-import { inBackground } from "../background.ts";
-import { attemptHash } from "../digest.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { toActor } from "../accounts/audit-log.ts";
+import { inBackground } from "../background-tasks.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
 export interface EventInput extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {

@@ -1,8 +1,8 @@
 import { NoStreamsError } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import type { Service } from "../instance/service.ts";
-import { perService } from "../instance/service.ts";
-import { eventsAfter, isIdAfter, latestId } from "./entries.ts";
+import type { Service } from "../instance/service-state.ts";
+import { perService } from "../instance/service-state.ts";
+import { eventsAfter, isIdAfter, latestId } from "./read-stream-entries.ts";
 
 const READ_BATCH_SIZE = 500;
 const MAX_BUFFERED_EVENTS = 2000;

@@ -1,8 +1,8 @@
-import { mapPerService } from "../instance/service.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { EXPIRY_GRACE_MS } from "./expiries.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { EXPIRY_GRACE_MS } from "./expired-leases.ts";
 import type { HoldsByHolder } from "./held-leases.ts";
-import { withLocalRenewals } from "./renewals.ts";
+import { withLocalRenewals } from "./lease-renewals.ts";
 
 // A lease can be renewed for hours without adding history events, such as while someone edits a document. The instance
 // serving those renewals doesn't need to keep checking the history. It trusts its last read until a request other than

@@ -1,11 +1,11 @@
 import { notify } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { chunk } from "../arrays.ts";
-import { databaseProblem } from "../instance/database.ts";
-import { mapPerService } from "../instance/service.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import { chunk } from "../array-helpers.ts";
+import { databaseProblem } from "../instance/database-replies.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
-import { appendEvents } from "./append.ts";
+import { appendEvents } from "./append-events.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;

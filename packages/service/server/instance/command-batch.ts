@@ -2,9 +2,9 @@ import { type Store, systemClock } from "@holdfast/sdk";
 import { raceTimeout } from "@holdfast/sdk/internal";
 import { createStore, type SendOutcome, scanBy, traitsOf } from "@holdfast/sdk/store";
 import type { Requester, UpstashRequest } from "@upstash/redis/cloudflare";
-import { type CommandReply, RedisClient } from "./client.ts";
-import { type Command, DatabaseUnavailable } from "./database.ts";
-import type { Service } from "./service.ts";
+import { type Command, DatabaseUnavailable } from "./database-replies.ts";
+import { type CommandReply, RedisClient } from "./redis-client.ts";
+import type { Service } from "./service-state.ts";
 
 /**
  * Maximum database requests per batch. A free-plan Worker can send 50 subrequests, and the rest are needed for

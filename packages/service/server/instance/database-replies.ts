@@ -6,7 +6,7 @@ import {
   withExplanation,
 } from "@holdfast/sdk/internal";
 import { OPTION_NAMES } from "../options/options.ts";
-import { misconfigured, Problem } from "../problem.ts";
+import { misconfigured, Problem } from "../problem-response.ts";
 
 /**
  * Parses a stored object. Fields added by newer versions are ignored but preserved. A `version` above 1 means this

@@ -2,7 +2,7 @@ import { HoldfastError, LockLostError, LockTimeoutError, type WaitState } from "
 import { UnacknowledgedError } from "@holdfast/sdk/commands";
 import { WAIT_FIELDS } from "../../protocol/shared-types.ts";
 import { OPTION_NAMES } from "../options/options.ts";
-import { misconfigured, Problem, type ProblemExtras } from "../problem.ts";
+import { misconfigured, Problem, type ProblemExtras } from "../problem-response.ts";
 
 export function toProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;

@@ -2,8 +2,8 @@ import type { OpenAPIHono, RouteConfig, z } from "@hono/zod-openapi";
 import type { Context } from "hono";
 import type { routes } from "../../protocol/index.ts";
 import type { LockServiceOptions, Principal } from "../options/options.ts";
-import type { CommandBatch } from "./batch.ts";
-import type { Service } from "./service.ts";
+import type { CommandBatch } from "./command-batch.ts";
+import type { Service } from "./service-state.ts";
 
 export interface ServiceEnv {
   Variables: {

@@ -1,6 +1,6 @@
 import { type InspectsLocks, inspectLocks, type LockState } from "@holdfast/sdk/internal";
-import { timeLimits } from "./limits.ts";
-import { batchedLockStore, type TenantContext } from "./tenant.ts";
+import { timeLimits } from "./store-request-limits.ts";
+import { batchedLockStore, type TenantContext } from "./tenant-context.ts";
 
 /**
  * Returns an inspector for the locks that job runs hold, or undefined without a quorum. A quorum stores these locks on

@@ -1,5 +1,5 @@
-import { mapPerService } from "./service.ts";
-import type { TenantContext } from "./tenant.ts";
+import { mapPerService } from "./service-state.ts";
+import type { TenantContext } from "./tenant-context.ts";
 
 const MAX_CACHED_TENANTS = 16;
 

@@ -1,7 +1,7 @@
 import type { LockEvent, NodeVote } from "@holdfast/sdk";
-import { formatMetricFamily, formatSample } from "../prometheus.ts";
-import type { Service } from "./service.ts";
-import { perService } from "./service.ts";
+import { formatMetricFamily, formatSample } from "../prometheus-format.ts";
+import type { Service } from "./service-state.ts";
+import { perService } from "./service-state.ts";
 
 /**
  * Quorum event counts, kept in each isolate's memory. Every quorum request produces one vote per node, which is too

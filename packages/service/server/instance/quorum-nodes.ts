@@ -2,8 +2,8 @@ import { HoldfastError, type QuorumStore, quorumStore, restStore, type Store } f
 import type { Claim, LockCommands } from "@holdfast/sdk/commands";
 import { checkKnown } from "@holdfast/sdk/internal";
 import { type CheckedOptions, type LockNode, OPTION_NAMES } from "../options/options.ts";
-import { misconfigured, validationProblem } from "../problem.ts";
-import { RedisClient } from "./client.ts";
+import { misconfigured, validationProblem } from "../problem-response.ts";
+import { RedisClient } from "./redis-client.ts";
 
 export interface QuorumNodes {
   readonly labels: readonly string[];

@@ -1,7 +1,7 @@
 import { createStatusFinder, type FindStatus, isQueuedReply } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
-import { describeErrorPage, describeFetchError } from "../outbound-errors.ts";
-import { type Command, DATABASE_TIMEOUT_MS, DatabaseUnavailable, QueuedReply } from "./database.ts";
+import { describeErrorPage, describeFetchError } from "../outbound-request-errors.ts";
+import { type Command, DATABASE_TIMEOUT_MS, DatabaseUnavailable, QueuedReply } from "./database-replies.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
 

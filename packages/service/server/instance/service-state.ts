@@ -1,11 +1,11 @@
 import { createLocks, HoldfastError, restStore, type Store } from "@holdfast/sdk";
 import type { CheckedOptions } from "../options/options.ts";
 import { checkOptions, type LockServiceOptions, OPTION_NAMES } from "../options/options.ts";
-import { misconfigured } from "../problem.ts";
+import { misconfigured } from "../problem-response.ts";
 import { BoundedMap } from "./bounded-map.ts";
-import { RedisClient } from "./client.ts";
-import type { QuorumNodes } from "./nodes.ts";
-import { createNodes } from "./nodes.ts";
+import type { QuorumNodes } from "./quorum-nodes.ts";
+import { createNodes } from "./quorum-nodes.ts";
+import { RedisClient } from "./redis-client.ts";
 
 /** State for one set of options. It has no connections or timers, so requests can share it. */
 export interface Service {

@@ -1,9 +1,9 @@
 import type { Store } from "@holdfast/sdk";
-import { inBackground } from "../background.ts";
+import { inBackground } from "../background-tasks.ts";
 import type { LockServiceOptions } from "../options/options.ts";
-import { CommandBatch } from "./batch.ts";
-import type { ServiceContext } from "./context.ts";
-import type { Service } from "./service.ts";
+import { CommandBatch } from "./command-batch.ts";
+import type { ServiceContext } from "./handler-types.ts";
+import type { Service } from "./service-state.ts";
 
 /** Scoped to one HTTP request. */
 export interface TenantContext {
@@ -39,9 +39,9 @@ function tenantKeys(service: Service, tenant: string | undefined) {
   return {
     /** A stream of events. A channel with the same name announces new entries. */
     events: key("events"),
-    /** A hash of counters: see counters.ts. */
+    /** A hash of counters: see event-counters.ts. */
     counters: key("counters"),
-    /** How far the history has been processed: see processing.ts. */
+    /** How far the history has been processed: see process-events.ts. */
     reader: key("reader"),
     /** Key prefix for per-minute statistics. */
     minutes: key("minutes"),
@@ -50,7 +50,7 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     /** Open leases, and lock names by expiration: see held-leases.ts. */
     holds: key("holds"),
     due: key("due"),
-    /** Key prefix for each lease's recent renewal: see renewals.ts. */
+    /** Key prefix for each lease's recent renewal: see lease-renewals.ts. */
     renewals: key("renewal"),
     /** Each lock's latest events, and lock names by last use: see latest-events.ts. */
     latest: key("latest"),
@@ -59,11 +59,11 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     latestLosses: key("losses"),
     /** Key prefix for markers of recorded losses. */
     losses: key("lost"),
-    /** Key prefix for the caller behind each holder or waiter: see locks/callers.ts. */
+    /** Key prefix for the caller behind each holder or waiter: see locks/caller-records.ts. */
     callers: key("caller"),
     /** Names of locks that may be in use: see lock-index.ts. */
     locks: key("locks"),
-    /** Cached state of all jobs: see inventory/jobs.ts. */
+    /** Cached state of all jobs: see inventory/read-jobs.ts. */
     jobs: key("jobs"),
     /** Key prefix for what each webhook was sent. */
     alerts: key("alerts"),
@@ -78,9 +78,9 @@ export function sharedKeys({ options }: Service) {
     tenants: key("tenants"),
     /** Time of the latest activity by any tenant or the operator. */
     activity: key("activity"),
-    /** Scan progress: see scan.ts. */
+    /** Scan progress: see database-scan.ts. */
     scan: key("scan"),
-    /** When each tenant's next alert check is due: see alerts/schedule.ts. */
+    /** When each tenant's next alert check is due: see alerts/check-schedule.ts. */
     checks: key("checks"),
   } as const;
 }

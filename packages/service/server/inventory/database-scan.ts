@@ -1,8 +1,8 @@
 import { scanKeys } from "@holdfast/sdk/internal";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
-import { Problem } from "../problem.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
+import { Problem } from "../problem-response.ts";
 import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-results.ts";
 
 /**

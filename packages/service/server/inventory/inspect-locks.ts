@@ -1,10 +1,10 @@
 import { storeConnection } from "@holdfast/sdk/commands";
 import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
-import { timeLimits } from "../instance/limits.ts";
-import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
+import { chooseQueuesToInspect, withLiveWaiters } from "./live-waiters.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
 import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
-import { chooseQueuesToInspect, withLiveWaiters } from "./queues.ts";
 
 /**
  * Which holder represents a shared lock. Finding the oldest costs an inspection, so only alerts and metrics request it.

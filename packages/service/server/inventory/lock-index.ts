@@ -1,8 +1,8 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
-import { chunk } from "../arrays.ts";
-import { awaitReply } from "../instance/database.ts";
-import { mapPerService } from "../instance/service.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
+import { chunk } from "../array-helpers.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import { sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
 
 /**
  * An index of a tenant's locks that may be in use, so listing them doesn't require a scan. It's a sorted set of names

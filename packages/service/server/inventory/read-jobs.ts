@@ -9,12 +9,12 @@ import {
   mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
-import { chunk } from "../arrays.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { createRunLockInspector } from "../instance/run-locks.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import type { ScanStatus } from "./scan.ts";
+import { chunk } from "../array-helpers.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import { createRunLockInspector } from "../instance/job-lock-inspector.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import type { ScanStatus } from "./database-scan.ts";
 import { addFoundTenants } from "./scan-results.ts";
 
 /**

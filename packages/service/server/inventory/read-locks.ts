@@ -1,14 +1,14 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
 import { buildLockKeys, listNamedLocks } from "@holdfast/sdk/internal";
-import { chunk } from "../arrays.ts";
-import { cachePerTenant } from "../instance/cached.ts";
-import { awaitReply } from "../instance/database.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
-import { addInspections, type HolderSelection } from "./inspections.ts";
+import { chunk } from "../array-helpers.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import { cachePerTenant } from "../instance/per-tenant-cache.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
+import { advanceScan, SCAN_STEP_INTERVALS, type ScanStatus } from "./database-scan.ts";
+import { addInspections, type HolderSelection } from "./inspect-locks.ts";
 import { MAX_INDEXED_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
-import { advanceScan, SCAN_STEP_INTERVALS, type ScanStatus } from "./scan.ts";
 
 /** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
 export interface AllLocks {

@@ -1,6 +1,6 @@
-import { awaitReply } from "../instance/database.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
-import type { ScanStatus } from "./scan.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import { sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
+import type { ScanStatus } from "./database-scan.ts";
 
 /** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
 export const MAX_TENANTS = 1000;

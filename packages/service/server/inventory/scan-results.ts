@@ -2,11 +2,11 @@ import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
 import { createJobOverview } from "@holdfast/sdk/internal";
 import { tenant as tenantName } from "../../protocol/index.ts";
-import { chunk } from "../arrays.ts";
-import { awaitReply } from "../instance/database.ts";
-import { timeLimits } from "../instance/limits.ts";
-import type { Service } from "../instance/service.ts";
-import { forTenant, type TenantContext } from "../instance/tenant.ts";
+import { chunk } from "../array-helpers.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { Service } from "../instance/service-state.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { forTenant, type TenantContext } from "../instance/tenant-context.ts";
 import { addFoundNames, addTenants } from "./lock-index.ts";
 
 /** Lock and job names found by a scan, by tenant. The operator's are under `undefined`. */

@@ -1,7 +1,7 @@
 import type { CronCommands } from "@holdfast/sdk/cron";
 import { mayBeRequestKey, summarizeResponse } from "@holdfast/sdk/internal";
 import { canReadResponses } from "../accounts/permissions.ts";
-import { timeLimits } from "../instance/limits.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
 import type { Principal } from "../options/options.ts";
 
 type ReadRecords = CronCommands["look"];

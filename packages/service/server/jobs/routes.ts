@@ -2,16 +2,16 @@ import type { Store } from "@holdfast/sdk";
 import { type CronCommands, jobStatus, missedTimes, storeCommands, taskLock } from "@holdfast/sdk/cron";
 import { type ForgetAsk, forgetKey } from "@holdfast/sdk/internal";
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
-import { recordAuditEntry } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { canAccessName, checkName } from "../accounts/permissions.ts";
-import type { Handlers, ServiceContext } from "../instance/context.ts";
-import { awaitReply } from "../instance/database.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { createRunLockInspector } from "../instance/run-locks.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { Handlers, ServiceContext } from "../instance/handler-types.ts";
+import { createRunLockInspector } from "../instance/job-lock-inspector.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
 import { recordLocksInUse } from "../locks/record-usage.ts";
-import { validationProblem } from "../problem.ts";
-import { readRecordsAs } from "./read-records.ts";
+import { validationProblem } from "../problem-response.ts";
+import { readRecordsAs } from "./read-task-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {

@@ -11,7 +11,7 @@ import {
 } from "@holdfast/sdk/commands";
 import { mutex } from "@holdfast/sdk/internal";
 import type { routes } from "../../protocol/index.ts";
-import type { HandlerInput } from "../instance/context.ts";
+import type { HandlerInput } from "../instance/handler-types.ts";
 
 export type AcquireBody = HandlerInput<typeof routes.acquire>["body"];
 export type AcquireAllBody = HandlerInput<typeof routes.acquireAll>["body"];

@@ -1,10 +1,10 @@
 import { HoldfastError, type LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { LeaseBody } from "../../protocol/index.ts";
-import type { EventInput } from "../history/record.ts";
-import { heldProblem } from "../instance/errors.ts";
-import type { Problem } from "../problem.ts";
-import type { LockBusyReply, LockRequest } from "./lock-request.ts";
+import type { EventInput } from "../history/record-events.ts";
+import { heldProblem } from "../instance/error-to-problem.ts";
+import type { Problem } from "../problem-response.ts";
+import type { LockBusyReply, LockRequest } from "./acquire-request.ts";
 
 export interface Grant {
   /** In request order. */

@@ -1,17 +1,17 @@
 import { HoldfastError, type Json, type Lease, LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { HeldLease } from "@holdfast/sdk/internal";
-import { inBackground } from "../background.ts";
-import { recordEvents } from "../history/record.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { Problem } from "../problem.ts";
-import { recordCaller } from "./callers.ts";
-import { hasAttemptId } from "./claim.ts";
-import { createWaitingLocks } from "./connection.ts";
-import { clientClosedResponse, unlessStopping } from "./delivery.ts";
-import type { LockRequest } from "./lock-request.ts";
-import type { Granted } from "./responses.ts";
-import { attemptEndedError, waitTimeoutProblem } from "./responses.ts";
+import { inBackground } from "../background-tasks.ts";
+import { recordEvents } from "../history/record-events.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { Problem } from "../problem-response.ts";
+import type { LockRequest } from "./acquire-request.ts";
+import type { Granted } from "./acquire-responses.ts";
+import { attemptEndedError, waitTimeoutProblem } from "./acquire-responses.ts";
+import { hasAttemptId } from "./attempt-claims.ts";
+import { recordCaller } from "./caller-records.ts";
+import { clientClosedResponse, unlessStopping } from "./deliver-lease.ts";
+import { createWaitingLocks } from "./store-connection.ts";
 
 /**
  * @param callerRecorded - Resolves once the caller is recorded, if recording has started.

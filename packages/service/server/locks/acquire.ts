@@ -1,15 +1,10 @@
 import type { Claim } from "@holdfast/sdk/commands";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import { recordAuditEntry } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { checkName, checkTtl, requireScope } from "../accounts/permissions.ts";
-import { recordEvents } from "../history/record.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { acquireWithWait } from "./acquire-waiting.ts";
-import { extendCallerRecord, recordCaller } from "./callers.ts";
-import { hasAttemptId, newClaim, requireFullClaim } from "./claim.ts";
-import { connectToLockStore } from "./connection.ts";
-import { deliverLease } from "./delivery.ts";
+import { recordEvents } from "../history/record-events.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
 import {
   type AcquireAllBody,
   type AcquireBody,
@@ -17,9 +12,14 @@ import {
   multiLockRequest,
   singleLockRequest,
   toAttemptTerms,
-} from "./lock-request.ts";
+} from "./acquire-request.ts";
+import { attemptEndedError, leaseBody } from "./acquire-responses.ts";
+import { acquireWithWait } from "./acquire-with-wait.ts";
+import { hasAttemptId, newClaim, requireFullClaim } from "./attempt-claims.ts";
+import { extendCallerRecord, recordCaller } from "./caller-records.ts";
+import { deliverLease } from "./deliver-lease.ts";
 import { recordGrantUsage } from "./record-usage.ts";
-import { attemptEndedError, leaseBody } from "./responses.ts";
+import { connectToLockStore } from "./store-connection.ts";
 import { acquireImmediately } from "./try-acquire.ts";
 
 export const acquire: Handler<"acquire"> = async (c, { params: { name }, body }) => {

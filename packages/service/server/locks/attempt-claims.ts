@@ -2,13 +2,13 @@ import type { Claim } from "@holdfast/sdk/commands";
 import { hash } from "@holdfast/sdk/internal";
 import { base64url } from "jose";
 import { token } from "../../protocol/index.ts";
-import { randomToken } from "../digest.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { clientOwner } from "../instance/nodes.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { clientOwner } from "../instance/quorum-nodes.ts";
 import { isElectionAttempt } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
-import { validationProblem } from "../problem.ts";
-import { parseOrThrow } from "../validate.ts";
+import { validationProblem } from "../problem-response.ts";
+import { randomToken } from "../tokens-and-hashes.ts";
+import { parseOrThrow } from "../validate-input.ts";
 
 /** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 

@@ -1,13 +1,13 @@
 import { systemClock } from "@holdfast/sdk";
 import { raceTimeout } from "@holdfast/sdk/internal";
-import { inBackground } from "../background.ts";
-import { attemptHash } from "../digest.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { awaitReply, readStoredObject } from "../instance/database.ts";
-import { ROUND_TRIP_MS } from "../instance/limits.ts";
-import { type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { isOwnAttempt } from "./claim.ts";
-import type { LockRequest } from "./lock-request.ts";
+import { inBackground } from "../background-tasks.ts";
+import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { ROUND_TRIP_MS } from "../instance/store-request-limits.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import type { LockRequest } from "./acquire-request.ts";
+import { isOwnAttempt } from "./attempt-claims.ts";
 
 // Tracks the caller behind each holder or waiter. A lock stores only the attempt, and its metadata can't be trusted
 // because the caller sets it. So the caller is recorded in a separate Redis key.

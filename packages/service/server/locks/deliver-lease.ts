@@ -1,9 +1,9 @@
 import { onAbort } from "@holdfast/sdk/internal";
 import type { LeaseBody } from "../../protocol/index.ts";
-import { inBackground } from "../background.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { Problem } from "../problem.ts";
-import { sleepUnlessAborted } from "../timing.ts";
+import { sleepUnlessAborted } from "../abortable-sleep.ts";
+import { inBackground } from "../background-tasks.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { Problem } from "../problem-response.ts";
 
 /** nginx's status for a disconnected client. It only appears in logs. */
 const CLIENT_CLOSED_REQUEST = 499;

@@ -1,15 +1,15 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import type { BreakAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import { recordAuditEntry } from "../accounts/audit.ts";
+import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { readActors } from "../history/held-leases.ts";
-import { catchUpOnHistory } from "../history/processing.ts";
-import { type EventInput, recordEvents } from "../history/record.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { operationAttemptId } from "./claim.ts";
-import { connectToLockStore, readHolders } from "./connection.ts";
+import { catchUpOnHistory } from "../history/process-events.ts";
+import { type EventInput, recordEvents } from "../history/record-events.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { operationAttemptId } from "./attempt-claims.ts";
+import { connectToLockStore, readHolders } from "./store-connection.ts";
 
 /**
  * A force release normally records one event per holder. With this many holders or more, it records a single event that

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { BreakAnswer, HistoryBody, InspectionBody } from "../../protocol/index.ts";
-import { attemptHash } from "../digest.ts";
 import { lockApp, testService } from "../test-service.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
 
 const service = testService();
 

@@ -1,13 +1,13 @@
 import type { Inspection } from "@holdfast/sdk";
 import type { InspectionBody, NodesBody } from "../../protocol/index.ts";
-import { inBackground } from "../background.ts";
+import { inBackground } from "../background-tasks.ts";
 import { readActors } from "../history/held-leases.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import type { CheckedIssuer } from "../options/jwt.ts";
-import { type Caller, readCallers } from "./callers.ts";
-import { createRequestLocks } from "./connection.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import type { CheckedIssuer } from "../options/jwt-issuers.ts";
+import { type Caller, readCallers } from "./caller-records.ts";
+import { createRequestLocks } from "./store-connection.ts";
 
 /** Reads lock state. Times use this service's clock. */
 

@@ -3,17 +3,17 @@ import { type Claim, READ_WRITE_CAPACITY, storeConnection } from "@holdfast/sdk/
 import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
-import { attemptHash } from "../digest.ts";
-import { type EventInput, recordEvents } from "../history/record.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
-import { Problem } from "../problem.ts";
-import { extendCallerRecord } from "./callers.ts";
-import { claimForHeldLease, operationAttemptId } from "./claim.ts";
-import { connectToLockStore, readHolders } from "./connection.ts";
+import { type EventInput, recordEvents } from "../history/record-events.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { batchedLockStore, tenantContext } from "../instance/tenant-context.ts";
+import { Problem } from "../problem-response.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import { leaseBody } from "./acquire-responses.ts";
+import { claimForHeldLease, operationAttemptId } from "./attempt-claims.ts";
+import { extendCallerRecord } from "./caller-records.ts";
 import { recordRenewals } from "./record-renewals.ts";
-import { leaseBody } from "./responses.ts";
+import { connectToLockStore, readHolders } from "./store-connection.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;

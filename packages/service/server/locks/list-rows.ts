@@ -1,8 +1,8 @@
 import type { LockRow } from "../../protocol/index.ts";
-import { attemptHash } from "../digest.ts";
 import { readActors } from "../history/held-leases.ts";
-import type { TenantContext } from "../instance/tenant.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
 import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
 
 const compareByName = (a: LockSnapshot, b: LockSnapshot) => (a.name < b.name ? -1 : Number(a.name > b.name));
 const heldSince = ({ holder }: LockSnapshot) => holder?.since ?? Number.POSITIVE_INFINITY;

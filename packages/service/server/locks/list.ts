@@ -9,13 +9,13 @@ import {
 } from "@holdfast/sdk/internal";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { chunk } from "../arrays.ts";
-import type { Handler } from "../instance/context.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { invalidCursorProblem, isNameCursor } from "./cursor.ts";
+import { chunk } from "../array-helpers.ts";
+import type { Handler } from "../instance/handler-types.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import { toInspectionBodies } from "./inspect.ts";
 import { isSortedQuery, listSortedLocks } from "./sorted-list.ts";
+import { invalidCursorProblem, isNameCursor } from "./sorted-list-cursor.ts";
 
 /** How many requests each database needs to run one more scan and then read the locks. */
 const RESERVED_REQUESTS = 4;

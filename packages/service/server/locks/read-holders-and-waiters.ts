@@ -1,15 +1,15 @@
 import { storeConnection } from "@holdfast/sdk/commands";
 import type { LockStateBody } from "../../protocol/index.ts";
-import { attemptHash } from "../digest.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { timeLimits } from "../instance/limits.ts";
-import { mapPerService } from "../instance/service.ts";
-import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { mapPerService } from "../instance/service-state.ts";
+import { timeLimits } from "../instance/store-request-limits.ts";
+import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
-import { readNamedLocks } from "../inventory/locks.ts";
+import { readNamedLocks } from "../inventory/read-locks.ts";
 import type { Principal } from "../options/options.ts";
-import { type Caller, readCallers } from "./callers.ts";
-import { isBoundAttempt } from "./claim.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import { isBoundAttempt } from "./attempt-claims.ts";
+import { type Caller, readCallers } from "./caller-records.ts";
 
 // Reads the holders and waiters of many locks. One command fetches all the records. Queues and users cost more, so
 // they're only reread when a lock's record changes.

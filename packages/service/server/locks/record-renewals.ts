@@ -1,7 +1,7 @@
-import { attemptHash } from "../digest.ts";
-import { rememberRenewal } from "../history/renewals.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { rememberRenewal } from "../history/lease-renewals.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
 import { recordLocksInUse } from "./record-usage.ts";
 
 interface ExtendedLease {

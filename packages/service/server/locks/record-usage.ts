@@ -1,6 +1,6 @@
-import { inBackground } from "../background.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { tenantContext } from "../instance/tenant.ts";
+import { inBackground } from "../background-tasks.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
 
 /** With history disabled, a lease up to this long is recorded only if it's extended, which saves a database request. */

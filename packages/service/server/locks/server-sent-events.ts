@@ -1,8 +1,8 @@
 import { streamSSE } from "hono/streaming";
+import { sleepUnlessAborted } from "../abortable-sleep.ts";
 import { msUntilExpiry } from "../accounts/permissions.ts";
-import { endOnDisconnect } from "../disconnect.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { sleepUnlessAborted } from "../timing.ts";
+import { endOnDisconnect } from "../client-disconnect.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
 
 /** Interval between keep-alives, because proxies close idle streams. */
 const KEEP_ALIVE_INTERVAL_MS = 15_000;

@@ -1,7 +1,7 @@
 import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { lockService } from "../app/lock-service.ts";
-import type { ServiceEvent } from "../options/events.ts";
+import type { ServiceEvent } from "../options/service-events.ts";
 import { createExecutionContext, expectProblem, OPERATOR_KEY, send, testService } from "../test-service.ts";
 
 const service = testService();

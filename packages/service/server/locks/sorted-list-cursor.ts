@@ -1,6 +1,6 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { base64url } from "jose";
-import { type Problem, validationProblem } from "../problem.ts";
+import { type Problem, validationProblem } from "../problem-response.ts";
 
 /**
  * Cursors for sorted lists. If the list is sorted by name, the cursor is the name of the page's last lock, so the next

@@ -2,12 +2,12 @@ import type { LockPageBody, routes } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { canAccessName } from "../accounts/permissions.ts";
 import { holderFilter } from "../history/find-events.ts";
-import type { HandlerInput, ServiceContext } from "../instance/context.ts";
-import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import type { HandlerInput, ServiceContext } from "../instance/handler-types.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
-import { readLocksCached } from "../inventory/locks.ts";
-import { cursorAfter, findStartIndex, invalidCursorProblem, isNameCursor } from "./cursor.ts";
+import { readLocksCached } from "../inventory/read-locks.ts";
 import { LOCK_COMPARATORS, toLockRows } from "./list-rows.ts";
+import { cursorAfter, findStartIndex, invalidCursorProblem, isNameCursor } from "./sorted-list-cursor.ts";
 
 type ListQuery = HandlerInput<typeof routes.list>["query"];
 

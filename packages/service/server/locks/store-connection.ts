@@ -6,19 +6,19 @@ import {
   type StoreConnection,
   storeConnection,
 } from "@holdfast/sdk/commands";
-import { inBackground } from "../background.ts";
-import type { ServiceContext } from "../instance/context.ts";
+import { inBackground } from "../background-tasks.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { countQuorumEvent } from "../instance/quorum-counters.ts";
+import { withOwnerLimit } from "../instance/quorum-nodes.ts";
 import {
   MAX_HOLDERS,
   MAX_REQUEST_MS,
   MIN_REQUEST_MS,
   ROUND_TRIP_MS,
   timeLimits,
-} from "../instance/limits.ts";
-import { withOwnerLimit } from "../instance/nodes.ts";
-import { countQuorumEvent } from "../instance/quorum-counters.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { getOutageTracker } from "./outage.ts";
+} from "../instance/store-request-limits.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { getOutageTracker } from "./outage-tracker.ts";
 
 /** Requests share stores but not streams or timers, because edge runtimes don't let requests share I/O. */
 function getLockStore(c: ServiceContext): Store {

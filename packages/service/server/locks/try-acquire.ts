@@ -3,18 +3,18 @@ import type { Claim } from "@holdfast/sdk/commands";
 import { createCleanUp } from "@holdfast/sdk/internal";
 import type { QueuedAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
-import { inBackground } from "../background.ts";
-import { attemptHash } from "../digest.ts";
-import { recordEvents } from "../history/record.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
-import { recordCaller } from "./callers.ts";
-import { hasAttemptId } from "./claim.ts";
-import { connectToLockStore, readHolders } from "./connection.ts";
-import { type LockRequest, toAttemptTerms } from "./lock-request.ts";
-import { getOutageTracker } from "./outage.ts";
-import type { Granted } from "./responses.ts";
-import { attemptEndedError, lockBusyProblem } from "./responses.ts";
+import { inBackground } from "../background-tasks.ts";
+import { recordEvents } from "../history/record-events.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { MAX_CANCEL_MS, timeLimits } from "../instance/store-request-limits.ts";
+import { attemptHash } from "../tokens-and-hashes.ts";
+import { type LockRequest, toAttemptTerms } from "./acquire-request.ts";
+import type { Granted } from "./acquire-responses.ts";
+import { attemptEndedError, lockBusyProblem } from "./acquire-responses.ts";
+import { hasAttemptId } from "./attempt-claims.ts";
+import { recordCaller } from "./caller-records.ts";
+import { getOutageTracker } from "./outage-tracker.ts";
+import { connectToLockStore, readHolders } from "./store-connection.ts";
 
 /**
  * Tries to acquire the locks with a single store command.

@@ -1,10 +1,10 @@
 import { latchNameOf } from "@holdfast/sdk/commands";
 import { NoStreamsError } from "@holdfast/sdk/internal";
 import { checkName } from "../accounts/permissions.ts";
-import type { Handler } from "../instance/context.ts";
-import { Problem } from "../problem.ts";
-import { connectToLockStore } from "./connection.ts";
-import { createEventStream } from "./event-stream.ts";
+import type { Handler } from "../instance/handler-types.ts";
+import { Problem } from "../problem-response.ts";
+import { createEventStream } from "./server-sent-events.ts";
+import { connectToLockStore } from "./store-connection.ts";
 
 /** `POST /v1/wake-ups`. Forwards a store channel's messages until either connection closes. */
 export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {

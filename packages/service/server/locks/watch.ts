@@ -1,15 +1,15 @@
 import { notify } from "@holdfast/sdk/internal";
 import { getRuntimeKey } from "hono/adapter";
 import type { LockStatesBody } from "../../protocol/index.ts";
+import { sleepUnlessAborted } from "../abortable-sleep.ts";
 import { canAccessName, requireScope } from "../accounts/permissions.ts";
-import { parseAnnouncement } from "../history/announcements.ts";
-import type { Handler, ServiceContext } from "../instance/context.ts";
-import { databaseProblem } from "../instance/database.ts";
-import { tenantContext } from "../instance/tenant.ts";
-import { sleepUnlessAborted } from "../timing.ts";
-import { connectToLockStore } from "./connection.ts";
-import { createEventStream, type EventStream } from "./event-stream.ts";
-import { readLockStates } from "./read-states.ts";
+import { parseAnnouncement } from "../history/change-announcements.ts";
+import { databaseProblem } from "../instance/database-replies.ts";
+import type { Handler, ServiceContext } from "../instance/handler-types.ts";
+import { tenantContext } from "../instance/tenant-context.ts";
+import { readLockStates } from "./read-holders-and-waiters.ts";
+import { createEventStream, type EventStream } from "./server-sent-events.ts";
+import { connectToLockStore } from "./store-connection.ts";
 
 /**
  * Polling catches lease expirations and direct SDK calls, which aren't announced. Each read is billed as two commands.

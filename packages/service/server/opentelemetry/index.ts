@@ -8,7 +8,7 @@ import {
   type Tracer,
   trace,
 } from "@opentelemetry/api";
-import type { RequestEvent, ServiceEvent } from "../options/events.ts";
+import type { RequestEvent, ServiceEvent } from "../options/service-events.ts";
 
 /** Options for `openTelemetry`. */
 export interface OpenTelemetryOptions {

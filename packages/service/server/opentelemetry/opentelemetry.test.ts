@@ -7,7 +7,7 @@ import {
 } from "@opentelemetry/sdk-metrics";
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
 import { expect, test } from "vitest";
-import type { RequestEvent } from "../options/events.ts";
+import type { RequestEvent } from "../options/service-events.ts";
 import { openTelemetry } from "./index.ts";
 
 const request: RequestEvent = {

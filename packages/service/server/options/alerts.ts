@@ -1,5 +1,5 @@
 import { parseUrl } from "@holdfast/sdk/internal";
-import { misconfigured } from "../problem.ts";
+import { misconfigured } from "../problem-response.ts";
 import { isPrivateHost } from "./private-addresses.ts";
 
 /** Configures which problems trigger alerts and where they're sent. Requests can't change these deployment settings. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkIssuers, type JwtIssuer } from "./jwt.ts";
+import { checkIssuers, type JwtIssuer } from "./jwt-issuers.ts";
 
 const SECRET = "a secret that is thirty-two bytes or longer";
 const ISSUER = "https://login.example/";

@@ -1,7 +1,7 @@
 import { parseUrl } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import { keyInfo, LIMITS, type Scope, scope, tenant } from "../../protocol/index.ts";
-import { checkOption } from "../validate.ts";
+import { checkOption } from "../validate-input.ts";
 
 const ASYMMETRIC_ALGORITHMS = ["ES256", "RS256"];
 

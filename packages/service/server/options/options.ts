@@ -2,11 +2,11 @@ import type { AcksOptions, QuorumOptions } from "@holdfast/sdk";
 import { parseUrl } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import type { Scope } from "../../protocol/index.ts";
-import { misconfigured } from "../problem.ts";
-import { checkOption } from "../validate.ts";
+import { misconfigured } from "../problem-response.ts";
+import { checkOption } from "../validate-input.ts";
 import { type AlertsOptions, checkAlertsOptions } from "./alerts.ts";
-import type { ServiceEvent } from "./events.ts";
-import { type CheckedIssuer, checkIssuers, type JwtIssuer } from "./jwt.ts";
+import { type CheckedIssuer, checkIssuers, type JwtIssuer } from "./jwt-issuers.ts";
+import type { ServiceEvent } from "./service-events.ts";
 
 /** Options for the lock service. Requests with equal options share the resources created from them. */
 export interface LockServiceOptions {

@@ -1,17 +1,17 @@
 import type { OverviewBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { latestEvents } from "../history/entries.ts";
 import {
   MINUTE_MS,
   type MinuteStats,
   readMinuteStats,
   statsByMinute,
   summarizeMinute,
-} from "../history/minute-stats.ts";
-import { readPosition } from "../history/position.ts";
-import { catchUpOnHistory } from "../history/processing.ts";
-import type { Handler } from "../instance/context.ts";
-import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+} from "../history/per-minute-stats.ts";
+import { catchUpOnHistory } from "../history/process-events.ts";
+import { readPosition } from "../history/processing-checkpoint.ts";
+import { latestEvents } from "../history/read-stream-entries.ts";
+import type { Handler } from "../instance/handler-types.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import type { Principal } from "../options/options.ts";
 
 /**

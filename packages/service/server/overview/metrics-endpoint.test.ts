@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { CreatedKey } from "../../protocol/index.ts";
-import { BUCKET_BOUNDS_MS } from "../history/counters.ts";
+import { BUCKET_BOUNDS_MS } from "../history/event-counters.ts";
 import { expectProblem, fenceAt, lockApp, OPERATOR_KEY, send, testService } from "../test-service.ts";
 
 const service = testService();

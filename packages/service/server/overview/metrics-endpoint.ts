@@ -1,16 +1,16 @@
-import { formatCounters, type TenantCounters } from "../history/counters.ts";
-import { DAY_MS } from "../history/minute-stats.ts";
-import { catchUpOnHistory } from "../history/processing.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { awaitReply } from "../instance/database.ts";
+import { formatCounters, type TenantCounters } from "../history/event-counters.ts";
+import { DAY_MS } from "../history/per-minute-stats.ts";
+import { catchUpOnHistory } from "../history/process-events.ts";
+import { awaitReply } from "../instance/database-replies.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
 import { formatQuorumCounters } from "../instance/quorum-counters.ts";
-import { forTenant, type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { INVENTORY_READ_REQUESTS } from "../inventory/locks.ts";
-import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/scan.ts";
-import { readTenants } from "../inventory/tenants.ts";
+import { forTenant, type TenantContext, tenantContext } from "../instance/tenant-context.ts";
+import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts";
+import { INVENTORY_READ_REQUESTS } from "../inventory/read-locks.ts";
+import { readTenants } from "../inventory/read-tenants.ts";
 import type { Principal } from "../options/options.ts";
-import { CONTENT_TYPE, formatMetricFamily } from "../prometheus.ts";
-import { formatGauges, readGauges } from "./gauges.ts";
+import { CONTENT_TYPE, formatMetricFamily } from "../prometheus-format.ts";
+import { formatGauges, readGauges } from "./prometheus-gauges.ts";
 
 /**
  * Twice the maximum lease duration. If a tenant has been idle for longer than this, it has no expired leases left to

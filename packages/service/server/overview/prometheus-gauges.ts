@@ -1,13 +1,13 @@
 import { canAccessName } from "../accounts/permissions.ts";
-import type { TenantContext } from "../instance/tenant.ts";
-import { type AllJobs, hasFailed, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/jobs.ts";
+import type { TenantContext } from "../instance/tenant-context.ts";
+import type { ScanStatus } from "../inventory/database-scan.ts";
+import { countUncheckedQueues } from "../inventory/live-waiters.ts";
 import { countLiveWaiters, isElectionLock, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
-import { type AllLocks, readLocks } from "../inventory/locks.ts";
-import { countUncheckedQueues } from "../inventory/queues.ts";
-import type { ScanStatus } from "../inventory/scan.ts";
+import { type AllJobs, hasFailed, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/read-jobs.ts";
+import { type AllLocks, readLocks } from "../inventory/read-locks.ts";
 import type { Principal } from "../options/options.ts";
-import { formatMetricFamily, formatSample } from "../prometheus.ts";
-import { canAccessJob } from "./stuck.ts";
+import { formatMetricFamily, formatSample } from "../prometheus-format.ts";
+import { canAccessJob } from "./stuck-locks-and-jobs.ts";
 
 const GAUGE_HELP_TEXTS = {
   holdfast_locks_held: "Locks that are currently held.",

@@ -1,20 +1,20 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import type { LockEventBody, StuckBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { latestEvents } from "../history/entries.ts";
-import { catchUpOnHistory } from "../history/processing.ts";
-import type { ServiceContext } from "../instance/context.ts";
-import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import { catchUpOnHistory } from "../history/process-events.ts";
+import { latestEvents } from "../history/read-stream-entries.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
+import { countUncheckedQueues } from "../inventory/live-waiters.ts";
+import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import {
   type AllJobs,
   hasFailed,
   JOBS_REFRESH_INTERVALS,
   type JobSnapshot,
   readJobs,
-} from "../inventory/jobs.ts";
-import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
-import { type AllLocks, readLocksCached } from "../inventory/locks.ts";
-import { countUncheckedQueues } from "../inventory/queues.ts";
+} from "../inventory/read-jobs.ts";
+import { type AllLocks, readLocksCached } from "../inventory/read-locks.ts";
 import { LOCK_COMPARATORS, toLockRows } from "../locks/list-rows.ts";
 import type { Principal } from "../options/options.ts";
 

@@ -1,9 +1,9 @@
 import { HoldfastError } from "@holdfast/sdk";
 import { type Credentials, findDatabase, readNamespaceVariable, readVariable } from "@holdfast/sdk/internal";
-import { jsonLogs } from "../options/events.ts";
-import type { JwtIssuer } from "../options/jwt.ts";
+import type { JwtIssuer } from "../options/jwt-issuers.ts";
 import type { LockServiceOptions } from "../options/options.ts";
-import { misconfigured } from "../problem.ts";
+import { jsonLogs } from "../options/service-events.ts";
+import { misconfigured } from "../problem-response.ts";
 
 /**
  * Environment variables that configure the Worker and `holdfast serve`. Each `HOLDFAST_<NAME>` sets the matching option

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { createRandom } from "../../../../packages/dev/testing/random.ts";
+import { createRandom } from "../../../../packages/dev/testing/seeded-random.ts";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import { startRealChromium } from "../../../support/real-browsers.ts";
 import { startOneEditor } from "./app.ts";

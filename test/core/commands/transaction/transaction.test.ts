@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { createClient } from "../../../../packages/sdk/client/index.ts";
-import { parseBatch } from "../../../../packages/sdk/core/commands/batch.ts";
-import { commandRules } from "../../../../packages/sdk/core/commands/redis-commands.ts";
+import { commandRules } from "../../../../packages/sdk/core/commands/allowed-transaction-commands.ts";
+import { parseBatch } from "../../../../packages/sdk/core/commands/transaction-batch.ts";
 import {
   CommandFailedError,
   createLocks,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseBatch } from "../../../../packages/sdk/core/commands/batch.ts";
-import { WRITE_SYNTAX } from "../../../../packages/sdk/core/commands/write-syntax.ts";
+import { parseBatch } from "../../../../packages/sdk/core/commands/transaction-batch.ts";
+import { WRITE_SYNTAX } from "../../../../packages/sdk/core/commands/validate-redis-writes.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 // Differential test that randomly mutates valid writes and compares our validation with the server's. Servers differ,

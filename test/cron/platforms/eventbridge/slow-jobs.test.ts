@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type CronHandlerOptions, withEventBridge } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { sleep, timedWork } from "../timed-work.ts";
 import { contextFor, invoke, RULE_ARN_PREFIX } from "./invocation.ts";

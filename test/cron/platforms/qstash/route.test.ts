@@ -9,7 +9,7 @@ import {
   type QStashOptions,
   withQStash,
 } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
+import { MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, expectTypeOf, it, vi } from "vitest";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS } from "../../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { gate } from "../../../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient } from "../../client.ts";

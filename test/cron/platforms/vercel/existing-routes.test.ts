@@ -2,7 +2,7 @@ import { type Context, Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { answerFor, vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, throwing } from "../../client.ts";
 import { sleepUntil } from "../../schedule/time.ts";

@@ -1,5 +1,5 @@
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { versionHeaders } from "../../../../packages/sdk/stores/durable-object/protocol.ts";
+import { versionHeaders } from "../../../../packages/sdk/stores/durable-object/wire-protocol.ts";
 import type { Runtime } from "./runtime.ts";
 import { type Call, type CallOutcome, type SerializedResponse, SOCKET_MARKER } from "./worker-messages.ts";
 

@@ -1,10 +1,10 @@
+import { mutex, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/attempt-types.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { mutex, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/commands/store-commands.ts";
-import { onceCommands } from "../../../../packages/sdk/once/commands/once-commands.ts";
+import { onceCommands } from "../../../../packages/sdk/once/commands/combined-lock-commands.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
-import { jobLockName, taskLock } from "../../../../packages/sdk/runs/commands/keys.ts";
+import { jobLockName, taskLock } from "../../../../packages/sdk/runs/commands/redis-key-names.ts";
 
 const HOUR_MS = 3_600_000;
 const TERMS = { ...UNQUEUED_TERMS, ttlMs: HOUR_MS };

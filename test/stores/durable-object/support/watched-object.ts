@@ -1,10 +1,13 @@
+import type {
+  DurableObjectState,
+  Socket,
+} from "../../../../packages/sdk/stores/durable-object/cloudflare-types.ts";
 import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import type { DurableObjectState, Socket } from "../../../../packages/sdk/stores/durable-object/platform.ts";
-import { createBufferedChannels } from "../../../../packages/sdk/stores/durable-object/sockets.ts";
-import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/stored-database.ts";
-import { ensureSweepScheduled } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
+import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/sqlite-database.ts";
+import { ensureSweepScheduled } from "../../../../packages/sdk/stores/durable-object/storage/sweep-expired-records.ts";
+import { createBufferedChannels } from "../../../../packages/sdk/stores/durable-object/websocket-channels.ts";
 import { createCommandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
-import { executeCommand } from "../../../../packages/sdk/stores/memory/commands.ts";
+import { executeCommand } from "../../../../packages/sdk/stores/memory/command-registry.ts";
 import { fill, fillFinished } from "./seed-data.ts";
 import { type Call, SOCKET_MARKER, WATCH_URL } from "./worker-messages.ts";
 

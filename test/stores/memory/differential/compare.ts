@@ -1,5 +1,5 @@
 import { inspect, isDeepStrictEqual } from "node:util";
-import { createRandom, type Random } from "../../../../packages/dev/testing/random.ts";
+import { createRandom, type Random } from "../../../../packages/dev/testing/seeded-random.ts";
 import { HoldfastError } from "../../../../packages/sdk/core/index.ts";
 import type { ComparedStore, StorePair } from "./store-pair.ts";
 

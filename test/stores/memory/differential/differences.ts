@@ -1,19 +1,19 @@
+import type { InspectReply } from "../../../../packages/sdk/core/commands/decode-replies.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import type { ListedLock } from "../../../../packages/sdk/core/commands/records.ts";
-import type { InspectReply } from "../../../../packages/sdk/core/commands/replies.ts";
+import type { ListedLock } from "../../../../packages/sdk/core/commands/read-lock-records.ts";
 import type {
   JobHistory,
   JobPage,
   TaskRecord,
 } from "../../../../packages/sdk/runs/commands/task-commands.ts";
 import { hasSubscriber } from "../../../../packages/sdk/stores/memory/database/database.ts";
-import type { Lock, Waiter } from "../../../../packages/sdk/stores/memory/lock/lock.ts";
+import type { Lock, Waiter } from "../../../../packages/sdk/stores/memory/lock/lock-state.ts";
 import {
   findWaiter,
   hasTimedOut,
   isWaiterAbsent,
   listActiveWaiters,
-} from "../../../../packages/sdk/stores/memory/lock/queue.ts";
+} from "../../../../packages/sdk/stores/memory/lock/waiter-queue.ts";
 import { MismatchError } from "./compare.ts";
 import type { LockSequenceState } from "./locks/sequence-state.ts";
 import { NAMESPACE, type StorePair } from "./store-pair.ts";

@@ -14,7 +14,7 @@ import { type RedisStorePair, startStorePair } from "./store-pair.ts";
 // Runs each script on two servers, with and without its fast path. Both must issue identical commands in the same order
 // and return the same reply, so they leave the same bytes and TTLs wherever they're interrupted.
 
-const FAST_PATH = pathOfModule("locks.fast-path");
+const FAST_PATH = pathOfModule("locks.uncontended-mutex-path");
 const FAST_READ_HEADER = "local function read()\n";
 const GENERAL_READ_HEADER = "function Lock.read(keys, kind, capacity)\n";
 

@@ -152,7 +152,7 @@ describe("the Lua scripts' fast path", () => {
     expect(answered.get("release")).toBe(1);
   });
 
-  it.each(MUTANTS.filter(({ file }) => file.endsWith("fast-path.lua")))(
+  it.each(MUTANTS.filter(({ file }) => file.endsWith("uncontended-mutex-path.lua")))(
     "differs detectably from the general path with the injected bug $name",
     async ({ file, find, replace }) => {
       const read = (path: string) =>

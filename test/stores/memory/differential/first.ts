@@ -1,5 +1,5 @@
 import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/first-command.ts";
-import { firstClaimsTable } from "../../../../packages/sdk/stores/memory/first.ts";
+import { firstClaimsTable } from "../../../../packages/sdk/stores/memory/is-first-command.ts";
 import {
   assertSame,
   type CommandSuite,

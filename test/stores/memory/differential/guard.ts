@@ -3,7 +3,7 @@ import {
   type GuardRequest,
   guardCommand,
 } from "../../../../packages/sdk/core/commands/guard-command.ts";
-import { fencesTable, valuesTable } from "../../../../packages/sdk/stores/memory/guard.ts";
+import { fencesTable, valuesTable } from "../../../../packages/sdk/stores/memory/guard-command.ts";
 import {
   assertSame,
   type CommandSuite,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { type Target, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/attempt-types.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { type Target, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
 import { type ComparedStore, NAMESPACE, type RedisStorePair, startStorePair } from "./store-pair.ts";
 

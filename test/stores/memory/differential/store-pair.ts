@@ -1,4 +1,7 @@
-import { bootValkey, type ValkeyConnection } from "../../../../packages/dev/testing/simulation/valkey.ts";
+import {
+  bootValkey,
+  type ValkeyConnection,
+} from "../../../../packages/dev/testing/simulation/in-process-valkey.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
 import {
   type CommandContext,

@@ -37,7 +37,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       faults: ["garbage"],
     },
   },
-  "core/store/time-limit.ts": {
+  "core/store/request-timeout.ts": {
     "no-time-limit": {
       description: "An unanswered request has no timeout.",
       find: "await raceTimeout(clock, limitMs, attemptPromise,",
@@ -74,7 +74,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       replace: "const remainingTimes = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
     },
   },
-  "core/lease/renewal.ts": {
+  "core/lease/renewal-timer.ts": {
     "renewal-without-an-end": {
       description: "Renewal goes on after maxHoldMs.",
       find: "ms: maxHoldMs }",
@@ -103,7 +103,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       seed: 37,
     },
   },
-  "core/lease/convert.ts": {
+  "core/lease/convert-mode.ts": {
     "refused-upgrade-is-taken-for-one": {
       description: "A reader whose upgrade was refused believes that it is the writer.",
       find: "  return reply.status;",
@@ -111,7 +111,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       primitive: "rw",
     },
   },
-  "core/lease/cleanup.ts": {
+  "core/lease/orphan-cleanup.ts": {
     "take-back-tried-once": {
       description: "An unanswered acquire is withdrawn with a single request, which may be lost.",
       find: "if (secondTask || mayBeTemporary(error)) return tasks.map(() => error);",
@@ -128,7 +128,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       replace: "    const cancellation = Promise.resolve();",
     },
   },
-  "core/queue/attempt.ts": {
+  "core/queue/acquire-attempt.ts": {
     "new-attempt-for-each-request": {
       description: "Each request of a wait has a new attempt id.",
       find: "        claim,\n        this.terms,",
@@ -155,7 +155,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       replace: "serverClock.record(instant(clock), reply.serverNow);",
     },
   },
-  "core/queue/grant.ts": {
+  "core/queue/ensure-full-ttl.ts": {
     "late-reply-is-a-grant": {
       description: "An answer that arrives after the lease has expired counts as a grant.",
       find: "if (msUntil(clock, deadline) <= 0)",

@@ -2,7 +2,7 @@ import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in the fast path for mutexes without waiters. */
 export const FAST_PATH_MUTATIONS: MutationsByFile = {
-  "core/lua/lib/fast-path.lua": {
+  "core/lua/lib/uncontended-mutex-path.lua": {
     "fast-acquire-of-a-held-mutex": {
       description: "A mutex without waiters is granted although it is held.",
       find: "if not mutex or mutex.is_held then",

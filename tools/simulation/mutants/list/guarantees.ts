@@ -63,7 +63,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 3,
     },
   },
-  "core/lease/renewer.ts": {
+  "core/lease/renewal-sender.ts": {
     "renewal-waits-for-its-answer": {
       description:
         "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
@@ -75,7 +75,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 5,
     },
   },
-  "core/queue/attempt.ts": {
+  "core/queue/acquire-attempt.ts": {
     "one-clock-for-all-shards": {
       description: "A notification is dated by the clock of whichever shard has answered last.",
       find: "this.serverClock = createServerClock(clock);",
@@ -86,7 +86,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 4,
     },
   },
-  "core/queue/poll-plan.ts": {
+  "core/queue/poll-planner.ts": {
     "no-last-poll": {
       description: "A wait times out without asking once more.",
       find: "hasTimeForPoll ? lastPollInMs : leftMs",
@@ -130,7 +130,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 5,
     },
   },
-  "core/commands/slots.ts": {
+  "core/commands/cluster-slots.ts": {
     "scripts-for-any-number-of-leases": {
       description: "One script renews or cancels more leases than fit into the server's time limit.",
       find: "MAX_LOCKS_PER_WRITE = 50",

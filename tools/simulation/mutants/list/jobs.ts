@@ -2,7 +2,7 @@ import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in jobs and `once`. */
 export const JOB_MUTATIONS: MutationsByFile = {
-  "cron/job/parse-run.ts": {
+  "cron/job/parse-run-options.ts": {
     "lock-of-its-own": {
       description: "Each occurrence has its own lock, although occurrences must not overlap.",
       find: 'lockName: lock === "job" ? jobLockName(task.job) : taskLock(task)',
@@ -11,7 +11,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 2,
     },
   },
-  "cron/job/combined-requests.ts": {
+  "cron/job/combined-lock-requests.ts": {
     "only-attempt-carried": {
       description: "A job's only attempt begins with its first request, whose reply may be lost.",
       find: "plan.params.attempts === 1",
@@ -20,7 +20,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "cron/status/on-missed.ts": {
+  "cron/status/on-missed-report.ts": {
     "withdrawn-start-has-reported": {
       description: "onMissed begins at the latest start, although that was withdrawn.",
       find: "findReportStart(history, schedule, earlierRuns, previousRecord ?",
@@ -44,7 +44,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "cron/status/due.ts": {
+  "cron/status/lateness-rules.ts": {
     "catch-up-is-a-delay": {
       description: "A time that is caught up by hand counts as a delay of the scheduler.",
       find: "delayMs < intervalMs ?",
@@ -53,7 +53,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "runs/lua/lib/task.lua": {
+  "runs/lua/lib/task-record.lua": {
     "lifetime-last": {
       description: "A new record gets its TTL in a second step.",
       find: "if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end",
@@ -78,7 +78,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "cron/lua/lib/begin.lua": {
+  "cron/lua/lib/begin-attempt.lua": {
     "success-forgotten": {
       description: "A task that has succeeded begins again.",
       find: "if task.state == 'succeeded' then",
@@ -94,7 +94,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 2,
     },
   },
-  "cron/lua/lib/start.lua": {
+  "cron/lua/lib/record-attempt-start.lua": {
     "hold-shortened": {
       description: "The period of lockAtLeastForMs starts at 0 instead of at the attempt.",
       find: "{ reserved_until = reserved_until,",
@@ -111,7 +111,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 115,
     },
   },
-  "cron/lua/lib/finish.lua": {
+  "cron/lua/lib/finish-attempt.lua": {
     "history-first": {
       description: "A success is written to the history before the task's record.",
       find: "    record_in_task(args, task)\n",
@@ -121,7 +121,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "cron/lua/lib/job.lua": {
+  "cron/lua/lib/job-record.lua": {
     "lifetime-assumed": {
       description: "A job's record is taken to have a TTL, although it does not say so.",
       find: "if job.lives_until < Clock.now() + ttl_ms then",

@@ -16,7 +16,7 @@ export const QUORUM_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "core/lua/lib/membership.lua": {
+  "core/lua/lib/quorum-membership.lua": {
     "restart-votes-at-once": {
       description: "A node that came back without its data, or is new, votes at once.",
       find: "    state = Membership.RECOVERING,",
@@ -83,7 +83,7 @@ export const QUORUM_MUTATIONS: MutationsByFile = {
       seed: 12,
     },
   },
-  "core/quorum/ballot.ts": {
+  "core/quorum/vote-collector.ts": {
     "no-write-back": {
       description: "The greatest fencing token is not written to any node.",
       find: "if (!this.#client.writeBack || ",
@@ -97,7 +97,7 @@ export const QUORUM_MUTATIONS: MutationsByFile = {
       seed: 2,
     },
   },
-  "core/quorum/collect-replies.ts": {
+  "core/quorum/collect-majority-replies.ts": {
     "extended-by-a-minority": {
       description: "A lease continues if one node says so.",
       find: "if (yesVotes.length >= majority) return nthLargest(yesVotes, majority);",

@@ -2,7 +2,7 @@ import type { MutationsByFile } from "../mutant.ts";
 
 /** Bugs in the scripts that grant, convert, and end leases. */
 export const SCRIPT_MUTATIONS: MutationsByFile = {
-  "core/lua/lib/save.lua": {
+  "core/lua/lib/save-record.lua": {
     "record-without-a-lifetime": {
       description: "The record of a name never expires.",
       find: "set_record(lock, 'PX', Form.digits(ttl_ms))",
@@ -13,7 +13,7 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
         "The record expires with the lease, although it also has the first waiter and the ended attempts.",
       find: "  set_record(lock, 'PX', Form.digits(ttl_ms))",
       replace:
-        "  local now = require('locks.clock').now()\n  ttl_ms = math.max(lock.record.closed_until - now, 1)\n  for _, holder in ipairs(lock.record.holders) do ttl_ms = math.max(ttl_ms, holder.expires_at - now) end\n  set_record(lock, 'PX', Form.digits(ttl_ms))",
+        "  local now = require('locks.server-clock').now()\n  ttl_ms = math.max(lock.record.closed_until - now, 1)\n  for _, holder in ipairs(lock.record.holders) do ttl_ms = math.max(ttl_ms, holder.expires_at - now) end\n  set_record(lock, 'PX', Form.digits(ttl_ms))",
     },
   },
   "core/lua/lib/create-with-ttl.lua": {
@@ -87,7 +87,7 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
       replace: "if list == Recent.EMPTY then return list end",
     },
   },
-  "core/lua/lib/overflow.lua": {
+  "core/lua/lib/holder-overflow.lua": {
     "moved-holders-stay-in-the-record": {
       description: "Holders that were copied to the overflow also count in the record.",
       find: "  for _ = 1, count do\n    local holder = table.remove(record.holders, 1)",
@@ -96,7 +96,7 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
       seed: 9,
     },
   },
-  "core/lua/lib/record.lua": {
+  "core/lua/lib/lock-record.lua": {
     "holders-of-the-record-counted-twice": {
       description: "The weight of the holders in the record counts twice.",
       find: "  stored.used = record.overflow_weight\n",
@@ -154,7 +154,7 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
       primitive: "mutex",
     },
   },
-  "core/lua/lib/join.lua": {
+  "core/lua/lib/join-queue.lua": {
     "queue-too-long-not-noticed": {
       description: "A queue that is full takes one more.",
       find: "+ 1 >= max_waiters",

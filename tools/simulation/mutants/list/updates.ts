@@ -54,7 +54,7 @@ export const UPDATE_MUTATIONS: MutationsByFile = {
       faults: ["stop-script"],
     },
   },
-  "core/calls/write-once.ts": {
+  "core/calls/release-with-writes.ts": {
     "unanswered-update-denied": {
       description: "A write without an answer is reported as one that has not happened.",
       find: "throw mayHaveRun ? unknownOutcome(error) : error;",

@@ -43,7 +43,7 @@ export const WAITING_MUTATIONS: MutationsByFile = {
       description: "A first waiter that does not fit moves to the end, so a writer starves.",
       find: "    record.roll_call_since = 0\n    return false",
       replace:
-        "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_new_leftovers then return false end\n    Queue.advance(lock)\n    require('locks.join').queue(lock, waiter)",
+        "    record.roll_call_since = 0\n    if record.waiters_behind == 0 or lock.has_new_leftovers then return false end\n    Queue.advance(lock)\n    require('locks.join-queue').queue(lock, waiter)",
       primitive: "rw",
     },
     "slow-streams-lose-their-place": {
@@ -68,7 +68,7 @@ export const WAITING_MUTATIONS: MutationsByFile = {
       seed: 9,
     },
   },
-  "core/lua/lib/join.lua": {
+  "core/lua/lib/join-queue.lua": {
     "looking-costs-the-place": {
       description: "A waiter that polls goes to the back of the queue.",
       find: "Queue.add(lock, 'NX', ",

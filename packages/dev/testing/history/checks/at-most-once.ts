@@ -1,7 +1,7 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
-import type { Operation, ServerWaiter, Withdrawn } from "../events.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import type { Operation, ServerWaiter, Withdrawn } from "../event-types.ts";
 import type { History } from "../history.ts";
-import { attemptKey, type ServerHold, sameWaiter } from "../server-holds.ts";
+import { attemptKey, type ServerHold, sameWaiter } from "../server-hold-periods.ts";
 
 /**
  * An operation takes effect once, even if the network duplicates its requests. The client gets one grant, each attempt

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Fault, HistoryEvent } from "../events.ts";
+import type { Fault, HistoryEvent } from "../event-types.ts";
 import { a1, fault, findViolations } from "../test-support/event-builders.ts";
 
 describe("the `outages` history check", () => {

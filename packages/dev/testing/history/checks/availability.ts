@@ -1,4 +1,4 @@
-import type { HistoryCheck } from "../check.ts";
+import type { HistoryCheck } from "../check-types-and-reporter.ts";
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
 const MIN_DURATION_FACTOR = 0.97;

@@ -4,28 +4,33 @@ import {
   DEFAULT_TOLERANCE_MS,
   type HistoryCheck,
   type Violation,
-} from "../check.ts";
-import type { HistoryEvent } from "../events.ts";
+} from "../check-types-and-reporter.ts";
+import type { HistoryEvent } from "../event-types.ts";
 import { readHistory } from "../history.ts";
 import { once, withdrawalsCheck } from "./at-most-once.ts";
 import { availabilityCheck, outagesCheck } from "./availability.ts";
-import { conversionsCheck } from "./conversions.ts";
 import { finalPollCheck, successorsCheck } from "./dead-clients.ts";
-import { exclusionCheck, renewalCheck } from "./exclusion.ts";
-import { fencedWritesCheck, fencesCheck } from "./fences.ts";
+import { fencedWritesCheck, fencesCheck } from "./fencing-tokens.ts";
 import {
   capacityCheck,
   leaseDurationCheck,
   leaseRepliesCheck,
   lossDetectionCheck,
   serverAgreementCheck,
-} from "./leases.ts";
+} from "./lease-validity.ts";
 import { leakedKeysCheck, leftoversCheck } from "./leftover-state.ts";
 import { livenessCheck, stallsCheck } from "./liveness.ts";
-import { overtakingCheck, queueOrderCheck } from "./queue.ts";
-import { rejectionsCheck } from "./rejections.ts";
-import { fullTtlCheck, leaseViewsCheck, lockDelayCheck } from "./requested-options.ts";
-import { atomicHandoverCheck, claimWindowCheck, queueEntriesCheck, wakeUpsCheck } from "./waiting.ts";
+import { exclusionCheck, renewalCheck } from "./mutual-exclusion.ts";
+import { overtakingCheck, queueOrderCheck } from "./queue-order.ts";
+import {
+  atomicHandoverCheck,
+  claimWindowCheck,
+  queueEntriesCheck,
+  wakeUpsCheck,
+} from "./reservations-and-handover.ts";
+import { fullTtlCheck, leaseViewsCheck, lockDelayCheck } from "./ttl-and-lock-delay.ts";
+import { rejectionsCheck } from "./unjustified-rejections.ts";
+import { conversionsCheck } from "./upgrades-and-downgrades.ts";
 
 /** Time never goes backward, and each event belongs to a call. The other checks depend on this. */
 const wellFormedCheck: HistoryCheck = ({ events, operations }, _, report) => {

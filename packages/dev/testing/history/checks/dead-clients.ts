@@ -1,8 +1,8 @@
-import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check.ts";
-import type { ServerState } from "../events.ts";
+import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check-types-and-reporter.ts";
+import type { ServerState } from "../event-types.ts";
 import type { LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { availableAt } from "../server-holds.ts";
+import { availableAt } from "../server-hold-periods.ts";
 
 /**
  * Checks that dead clients don't block the lock for long. If the holders die together with any number of waiters at the

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { HistoryEvent, Invoked } from "../events.ts";
+import type { HistoryEvent, Invoked } from "../event-types.ts";
 import { a1, b1, c1, eventsFor, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `fences` history check on tokens that clients received", () => {

@@ -1,9 +1,9 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
-import type { Operation, ServerState } from "../events.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import type { Operation, ServerState } from "../event-types.ts";
 import { countWhile } from "../fault-intervals.ts";
 import { exclusionExemptFrom, type LockHistory } from "../history.ts";
 import { type FencingToken, listFences } from "../operation-record.ts";
-import { weightAt } from "./conversions.ts";
+import { weightAt } from "./upgrades-and-downgrades.ts";
 
 /**
  * Checks that each fencing token is greater than the lock's earlier tokens. Grant A is known to be earlier than grant B

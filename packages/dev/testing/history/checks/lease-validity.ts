@@ -1,9 +1,9 @@
-import { formatTime, type HistoryCheck, perLock } from "../check.ts";
-import type { Granted, Releasing } from "../events.ts";
+import { formatTime, type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import type { Granted, Releasing } from "../event-types.ts";
 import { exclusionExemptFrom, type History } from "../history.ts";
 import { clampWeight, listFences, type OperationRecord } from "../operation-record.ts";
-import type { ServerHold } from "../server-holds.ts";
-import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
+import type { ServerHold } from "../server-hold-periods.ts";
+import { listWeightPeriods, type WeightPeriod } from "./upgrades-and-downgrades.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */
 export const serverAgreementCheck: HistoryCheck = perLock((lock, _, report) => {

@@ -1,5 +1,5 @@
-import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check.ts";
-import type { Operation, ServerState } from "../events.ts";
+import { type HistoryCheck, perLock, type ResolvedCheckOptions } from "../check-types-and-reporter.ts";
+import type { Operation, ServerState } from "../event-types.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
 

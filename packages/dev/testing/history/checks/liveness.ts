@@ -1,6 +1,6 @@
-import { formatTime, type HistoryCheck, perLock } from "../check.ts";
-import type { Fault, Operation } from "../events.ts";
-import { availableAt } from "../server-holds.ts";
+import { formatTime, type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import type { Fault, Operation } from "../event-types.ts";
+import { availableAt } from "../server-hold-periods.ts";
 
 export const livenessCheck: HistoryCheck = (history, checkOptions, report) => {
   checkCallsEnd(history, checkOptions, report);

@@ -1,7 +1,7 @@
-import { type HistoryCheck, perLock } from "../check.ts";
+import { type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
 import { exclusionExemptFrom, type History, type LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { listWeightPeriods, type WeightPeriod } from "./conversions.ts";
+import { listWeightPeriods, type WeightPeriod } from "./upgrades-and-downgrades.ts";
 
 interface LeaseSpan extends WeightPeriod {
   readonly record: OperationRecord;

@@ -1,8 +1,13 @@
-import { type HistoryCheck, perLock, type ReportViolation, type ResolvedCheckOptions } from "../check.ts";
-import type { ServerState, ServerWaiter } from "../events.ts";
+import {
+  type HistoryCheck,
+  perLock,
+  type ReportViolation,
+  type ResolvedCheckOptions,
+} from "../check-types-and-reporter.ts";
+import type { ServerState, ServerWaiter } from "../event-types.ts";
 import type { History, LockHistory } from "../history.ts";
 import { findFence, type OperationRecord } from "../operation-record.ts";
-import { compareQueues, type QueueChange, sameWaiter } from "../server-holds.ts";
+import { compareQueues, type QueueChange, sameWaiter } from "../server-hold-periods.ts";
 
 /**
  * Checks FIFO order in the server states: no request overtakes waiters, waiters keep their order, and no queue entry

@@ -1,8 +1,8 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
-import type { Operation, ServerState, ServerWaiter } from "../events.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import type { Operation, ServerState, ServerWaiter } from "../event-types.ts";
 import type { LockHistory } from "../history.ts";
 import { findFence } from "../operation-record.ts";
-import { attemptKey, availableAt, type ServerHold } from "../server-holds.ts";
+import { attemptKey, availableAt, type ServerHold } from "../server-hold-periods.ts";
 
 /** An unconfirmed reservation lasts one claim window, which limits how long a dead waiter delays others. */
 export const claimWindowCheck: HistoryCheck = perLock(

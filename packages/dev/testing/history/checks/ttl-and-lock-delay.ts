@@ -1,4 +1,4 @@
-import { type HistoryCheck, perLock } from "../check.ts";
+import { type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
 import type { LockHistory } from "../history.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
 

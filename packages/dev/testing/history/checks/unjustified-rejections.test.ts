@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { HistoryEvent } from "../events.ts";
+import type { HistoryEvent } from "../event-types.ts";
 import { a1, eventsFor, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 
 describe("the `refusals` history check", () => {

@@ -1,8 +1,8 @@
-import { type HistoryCheck, perLock } from "../check.ts";
-import type { ServerState } from "../events.ts";
+import { type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import type { ServerState } from "../event-types.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { availableAt } from "../server-holds.ts";
+import { availableAt } from "../server-hold-periods.ts";
 
 /**
  * Without faults, a non-waiting call is rejected only if someone blocks it. A lease that the same client already

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { HistoryEvent, ServerHolder } from "../events.ts";
+import type { HistoryEvent, ServerHolder } from "../event-types.ts";
 import { linearizable } from "../linearizable/linearizable.ts";
 import { a1, b1, endEvent, fault, findViolations, serverState } from "../test-support/event-builders.ts";
 

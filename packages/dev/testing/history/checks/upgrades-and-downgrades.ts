@@ -1,5 +1,5 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check.ts";
-import type { Operation, ServerState } from "../events.ts";
+import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import type { Operation, ServerState } from "../event-types.ts";
 import { countWhile } from "../fault-intervals.ts";
 import type { LockHistory } from "../history.ts";
 import type { Conversion, OperationRecord } from "../operation-record.ts";

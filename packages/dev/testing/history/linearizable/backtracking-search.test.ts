@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
-import { StepBudget } from "./budget.ts";
-import type { SearchItem } from "./configuration.ts";
-import { search } from "./search.ts";
+import { search } from "./backtracking-search.ts";
+import type { SearchItem } from "./candidate-state.ts";
+import { StepBudget } from "./step-budget.ts";
 
 const record = { op: "?" } as OperationRecord;
 const NEVER = Number.POSITIVE_INFINITY;

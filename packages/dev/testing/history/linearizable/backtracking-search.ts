@@ -7,7 +7,7 @@ import {
   INITIAL_STATE,
   type SearchItem,
   type SearchLimits,
-} from "./configuration.ts";
+} from "./candidate-state.ts";
 
 /**
  * A position in the history at which an item may start to take effect (`call`), must have taken effect (`due`), or must

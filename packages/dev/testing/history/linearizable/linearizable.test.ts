@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { HistoryEvent } from "../events.ts";
+import type { HistoryEvent } from "../event-types.ts";
 import { a1, b1, c1, eventsFor, fault } from "../test-support/event-builders.ts";
-import { type LockModel, mutexModel, semaphoreModel } from "./configuration.ts";
+import { type LockModel, mutexModel, semaphoreModel } from "./candidate-state.ts";
 import { type LinearizableOptions, linearizable } from "./linearizable.ts";
 
 const verdict = (events: readonly HistoryEvent[], model?: LockModel, options?: LinearizableOptions) =>

@@ -1,9 +1,9 @@
-import { DEFAULT_TOLERANCE_MS, formatName, formatOps, formatTime } from "../check.ts";
-import type { HistoryEvent, Operation } from "../events.ts";
+import { DEFAULT_TOLERANCE_MS, formatName, formatOps, formatTime } from "../check-types-and-reporter.ts";
+import type { HistoryEvent, Operation } from "../event-types.ts";
 import { type History, readHistory } from "../history.ts";
-import { StepBudget } from "./budget.ts";
-import { findCapacity, type LockModel, listSearchItems } from "./configuration.ts";
-import { type SearchFailure, search } from "./search.ts";
+import { type SearchFailure, search } from "./backtracking-search.ts";
+import { findCapacity, type LockModel, listSearchItems } from "./candidate-state.ts";
+import { StepBudget } from "./step-budget.ts";
 
 /** Options for {@link linearizable}. */
 export interface LinearizableOptions {

@@ -1,4 +1,4 @@
-import type { CheckOptions } from "../check.ts";
+import type { CheckOptions } from "../check-types-and-reporter.ts";
 import { checkHistory } from "../checks/check-history.ts";
 import type {
   End,
@@ -9,7 +9,7 @@ import type {
   Released,
   ServerHolder,
   ServerState,
-} from "../events.ts";
+} from "../event-types.ts";
 
 // The default lock name is "x".
 

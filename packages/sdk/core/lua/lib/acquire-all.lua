@@ -1,10 +1,10 @@
 -- Acquires multiple mutexes, all or nothing. See ../acquire-all.lua for the replies.
-local Attempts = require('locks.attempts')
-local Clock = require('locks.clock')
+local Attempts = require('locks.ended-attempts')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
 local Waiter = require('locks.waiter')
 

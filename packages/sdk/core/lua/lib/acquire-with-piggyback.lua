@@ -4,8 +4,8 @@
 -- Call `fast`, then `general` in a separate statement. The linker defines each module just before the first
 -- statement that needs it, so a combined function would make the fast path pay for every module.
 local Acquire = require('locks.acquire')
-local FastPath = require('locks.fast-path')
-local Notifications = require('locks.notifications')
+local FastPath = require('locks.uncontended-mutex-path')
+local Notifications = require('locks.waiter-notifications')
 
 local AcquireWith = {}
 

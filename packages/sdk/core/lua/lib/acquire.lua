@@ -1,11 +1,11 @@
 -- Acquires the lock if it has capacity and no waiters; otherwise joins the queue. The same request also polls
 -- and confirms reservations. See ../acquire.lua for the replies.
-local Attempts = require('locks.attempts')
-local Clock = require('locks.clock')
+local Attempts = require('locks.ended-attempts')
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Join = require('locks.join')
+local Join = require('locks.join-queue')
 local Lock = require('locks.lock')
 local Queue = require('locks.queue')
 local Waiter = require('locks.waiter')
@@ -46,7 +46,7 @@ end
 -- now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- A script removes only a limited number of expired leases (limits.lua), so this holder may have expired
+  -- A script removes only a limited number of expired leases (script-work-limits.lua), so this holder may have expired
   -- without being removed.
   if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua downgraded it, or the attempt ID was reused.

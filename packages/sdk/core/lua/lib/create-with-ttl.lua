@@ -2,7 +2,7 @@
 -- be interrupted between a write and PEXPIRE, and only RESTORE creates these types and their TTL atomically.
 -- Redis has no empty collections, so the key is restored with a placeholder.
 local Form = require('locks.delimited')
-local Reply = require('locks.reply')
+local Reply = require('locks.pcall-reply')
 
 local NewKey = {}
 

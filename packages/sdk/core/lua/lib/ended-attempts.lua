@@ -4,7 +4,7 @@
 -- With key locking, a script can only access keys in KEYS, so one client's script can't read another
 -- client's cancellation key. It still needs to recognize canceled attempts in the queue, so the record also
 -- lists recently canceled attempts that may still be queued.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Legacy = require('locks.legacy')
 local Lock = require('locks.lock')
 local Form = require('locks.delimited')
@@ -14,7 +14,7 @@ local Attempts = {}
 
 local CANCELLED_MS = 60000
 
--- The client includes this key in KEYS (`cancellationKeys` in names.ts).
+-- The client includes this key in KEYS (`cancellationKeys` in lock-names-and-keys.ts).
 local function cancellation_key(lock, attempt)
   return lock.keys.cancelled .. ':' .. attempt
 end

@@ -11,10 +11,10 @@
 --     wouldn't list that holder, so the copy would be treated as valid.
 --   * Listing a holder in `record.hidden` removes it from the overflow. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Ttl = require('locks.ttl')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local NewKey = require('locks.create-with-ttl')
 
 local Overflow = {}

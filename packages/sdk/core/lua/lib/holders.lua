@@ -1,7 +1,7 @@
 -- A lock's holders. Each consumes its weight in capacity until its lease is released, expires, or is revoked.
 -- A mutex is a lock with capacity 1.
-local Clock = require('locks.clock')
-local Overflow = require('locks.overflow')
+local Clock = require('locks.server-clock')
+local Overflow = require('locks.holder-overflow')
 local Recent = require('locks.recent-attempts')
 
 local Holders = {}

@@ -1,9 +1,9 @@
 -- Adds a waiter to the queue or finds its existing position. Polling and joining use the same request, so
 -- the only way to tell them apart is to look for the waiter in the queue. See queue.lua for the scores.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Queue = require('locks.queue')
-local Save = require('locks.save')
+local Save = require('locks.save-record')
 
 local Join = {}
 

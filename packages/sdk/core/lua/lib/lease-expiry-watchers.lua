@@ -3,11 +3,11 @@
 -- waiter from another client (the backup) is also notified. The remaining waiters poll later, staggered by
 -- position (poll-schedule.ts).
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
-local Notifications = require('locks.notifications')
+local Notifications = require('locks.waiter-notifications')
 local Queue = require('locks.queue')
-local Liveness = require('locks.liveness')
+local Liveness = require('locks.waiter-liveness')
 local Waiter = require('locks.waiter')
 
 local Watchers = {}

@@ -1,12 +1,12 @@
 -- Compatibility with legacy clients (prerelease 1). This version must be able to read all of their data,
 -- and running both versions together must never result in two holders.
 --
--- record.lua calls the encode and decode functions with:
+-- lock-record.lua calls the encode and decode functions with:
 --
 --   record   the record as all other code sees it
 --   stored   its serialized fields, which legacy clients also read and write
 --   shared   the contents of one of those fields (shared-holders.lua), which legacy clients preserve unread
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local NewKey = require('locks.create-with-ttl')
 local Recent = require('locks.recent-attempts')

@@ -1,5 +1,5 @@
 -- Lists holders for scripts that inspect locks.
-local Overflow = require('locks.overflow')
+local Overflow = require('locks.holder-overflow')
 
 local Listing = {}
 

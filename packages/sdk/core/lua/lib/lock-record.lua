@@ -8,22 +8,22 @@
 --   oldest_fence      the token of the earliest grant this record tracks, or 0
 --   holders           a list of { attempt, owner, fence, expires_at, weight, mode, lock_delay_ms,
 --                     metadata, renewed_at, is_writing }
---   overflow_weight   total weight of the holders stored in other keys (overflow.lua)
+--   overflow_weight   total weight of the holders stored in other keys (holder-overflow.lua)
 --   hidden            the set of attempts whose entries in those keys are stale
 --   closed_until      the lock can't be acquired before this time (lock-delay)
---   released, broken  recent attempts that released or lost their lease, respectively (attempts.lua).
+--   released, broken  recent attempts that released or lost their lease, respectively (ended-attempts.lua).
 --                     `broken` also lists call IDs from ../force-release.lua and ../resize.lua.
 --                     Legacy entries in `released` start with "+" and never match an attempt
---   cancelled_until   when the last cancellation expires (attempts.lua)
+--   cancelled_until   when the last cancellation expires (ended-attempts.lua)
 --   has_cancelled_set whether any cancellations are in the legacy clients' set (legacy.lua)
---   cancelled_waiters recently canceled attempts that may still be queued (attempts.lua)
+--   cancelled_waiters recently canceled attempts that may still be queued (ended-attempts.lua)
 --   first             the first waiter (waiter.lua), or nil
 --   waiters_behind    estimated number of waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
---   roll_call_since   when the first waiter's liveness check started (liveness.lua), or 0
+--   roll_call_since   when the first waiter's liveness check started (waiter-liveness.lua), or 0
 --   keys_until        when the lock's other keys expire (ttl.lua)
---   unknown_fields    fields added by a newer version (extra-fields.lua)
-local ExtraFields = require('locks.extra-fields')
+--   unknown_fields    fields added by a newer version (record-extra-fields.lua)
+local ExtraFields = require('locks.record-extra-fields')
 local Legacy = require('locks.legacy')
 local Form = require('locks.delimited')
 local SharedHolders = require('locks.shared-holders')
@@ -180,7 +180,7 @@ end
 local UNCONTENDED_FRONT = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) ()'
 local UNCONTENDED_BACK = '^ (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
 
--- Decodes a mutex with no waiters or lock-delay for fast-path.lua. Returns nil for any other record. Numbers
+-- Decodes a mutex with no waiters or lock-delay for uncontended-mutex-path.lua. Returns nil for any other record. Numbers
 -- stay strings, since most are just written back.
 function Record.decode_uncontended(text)
   local fence, oldest_fence, time, owner, attempt, details, released_at =

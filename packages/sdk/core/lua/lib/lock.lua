@@ -6,13 +6,13 @@
 --   {"kind", kind, capacity, index}   the lock is a different kind, or too small for the requested weight;
 --                                     "" and 0 if the key isn't a lock
 --   {"newer", index}                  a newer version wrote the record
-local Record = require('locks.record')
+local Record = require('locks.lock-record')
 
 local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- The locks' keys may be followed by unrelated ones, such as the caller's cancellation keys (attempts.lua).
+-- The locks' keys may be followed by unrelated ones, such as the caller's cancellation keys (ended-attempts.lua).
 -- So a group of five keys only counts as a lock if its last key has the expected suffix.
 local function count_names()
   local count = 0
@@ -55,7 +55,7 @@ local function next_change(record)
 end
 
 -- These values determine when the first waiter should poll. If any changes, the waiter is notified again
--- (watchers.lua).
+-- (lease-expiry-watchers.lua).
 function Lock.outlook(record)
   return {
     first = record.first,
@@ -95,7 +95,7 @@ function Lock.from_text(keys, text)
     -- For an acquire, the requesting waiter and its position, if queued.
     caller = nil,
     caller_position = nil,
-    -- Whether a limit was reached (limits.lua).
+    -- Whether a limit was reached (script-work-limits.lua).
     is_unfinished = false,
 
     -- The remaining fields track what to delete and publish after saving the record.
@@ -104,11 +104,11 @@ function Lock.from_text(keys, text)
     has_new_leftovers = false,
     has_skipped = false,
     entry_to_delete = nil,
-    -- Whether to delete both overflow keys (overflow.lua).
+    -- Whether to delete both overflow keys (holder-overflow.lua).
     is_overflow_cleared = false,
     -- The set of attempts to delete from the overflow.
     obsolete_holders = {},
-    -- A list of { channel, text } to publish (notifications.lua).
+    -- A list of { channel, text } to publish (waiter-notifications.lua).
     messages = {},
   }
 end
@@ -117,7 +117,7 @@ end
 -- billed.
 local peeked
 
--- For fast-path.lua. Returns the first lock's serialized record, false if there's none, or an error.
+-- For uncontended-mutex-path.lua. Returns the first lock's serialized record, false if there's none, or an error.
 function Lock.peek()
   if peeked == nil then peeked = redis.pcall('GET', KEYS[1]) end
   return peeked

@@ -4,13 +4,13 @@
 --
 --   greater than the first waiter's ticket   a waiter behind it, scored by its ticket
 --   from 0 up to that ticket                 the stale entry of a current or former first waiter
---   negative                                 a skipped waiter, scored by its negated ticket (join.lua)
+--   negative                                 a skipped waiter, scored by its negated ticket (join-queue.lua)
 --
 -- Changing the first waiter in the record therefore advances the queue without a write to the set. Stale
 -- entries are deleted afterward.
 --
 -- Legacy builds wrote fractional tickets, which are truncated where an integer is needed.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Ttl = require('locks.ttl')
 local NewKey = require('locks.create-with-ttl')

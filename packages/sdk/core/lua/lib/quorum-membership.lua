@@ -3,7 +3,7 @@
 -- If the key is missing, the server is new or lost its data. If run_id changed, the server restarted or is a
 -- promoted replica, and may have lost recent writes. Either way, it may have lost leases that clients rely
 -- on, so it stays in recovery until those expire.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 
 -- "barred" is the stored value for a recovering server.

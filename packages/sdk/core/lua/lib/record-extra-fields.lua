@@ -1,7 +1,7 @@
 -- A serialized record may end with extra fields, each preceded by a tab. Unknown fields are preserved. This
 -- version supports the following, and omits them when empty:
 --
---   <tab>cancelled_waiters time:attempt,...  attempts canceled until that time (attempts.lua)
+--   <tab>cancelled_waiters time:attempt,...  attempts canceled until that time (ended-attempts.lua)
 --   <tab>writing fence                       the holder that has started writing (write-once.lua)
 --   <tab>renewed fence:time fence:time ...   when each holder in the record was last renewed
 local Form = require('locks.delimited')

@@ -3,7 +3,7 @@ local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Recent = require('locks.recent-attempts')
-local Save = require('locks.save')
+local Save = require('locks.save-record')
 
 local Release = {}
 
@@ -28,7 +28,7 @@ function Release.run(lock, lease)
 
   if lock.record.first then
     -- Hand the lock over. Retries do this too, in case the first execution left waiters unserved
-    -- (limits.lua).
+    -- (script-work-limits.lua).
     Handover.catch_up(lock)
     Commit.run(lock)
   elseif is_held then

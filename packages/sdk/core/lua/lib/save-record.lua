@@ -1,8 +1,8 @@
 -- Writes the record if it changed. This SET is the script's commit point.
 local Form = require('locks.delimited')
 local Ttl = require('locks.ttl')
-local Overflow = require('locks.overflow')
-local Record = require('locks.record')
+local Overflow = require('locks.holder-overflow')
+local Record = require('locks.lock-record')
 
 local Save = {}
 

@@ -2,7 +2,7 @@
 -- withdrawing a failed try's vote can't remove the next try's vote (quorum/try-acquire.ts):
 --
 --   "<attempt owner>.<client><counter>"
-local Attempts = require('locks.attempts')
+local Attempts = require('locks.ended-attempts')
 
 local TryOwners = {}
 

@@ -1,7 +1,7 @@
 -- TTLs for a lock's keys: the record, and the "other keys" that store its queue and overflow. While the
 -- other keys are in use, they expire together with the record, because the record keeps a count of what they
 -- contain.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 
 local Ttl = {}
@@ -59,7 +59,7 @@ function Ttl.renew(lock)
   return needed_until(lock.record) - Clock.now()
 end
 
--- Like Ttl.renew, for a fast-path.lua mutex whose lease ends at `expires_at`.
+-- Like Ttl.renew, for a uncontended-mutex-path.lua mutex whose lease ends at `expires_at`.
 function Ttl.of_uncontended(mutex, expires_at)
   local last_event = math.max(expires_at, math.ceil(tonumber(mutex.fence) / 1000))
   return math.max(last_event + MEMORY_MS, tonumber(mutex.cancelled_until)) - Clock.now()

@@ -4,13 +4,13 @@
 --
 -- Both paths must send the same commands and return the same reply
 -- (test/stores/memory/differential/fast-path-pair.ts).
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')
 local Ttl = require('locks.ttl')
 local Lock = require('locks.lock')
 local Recent = require('locks.recent-attempts')
-local Record = require('locks.record')
+local Record = require('locks.lock-record')
 local Waiter = require('locks.waiter')
 
 local FastPath = {}

@@ -3,10 +3,10 @@
 -- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so one
 -- unconfirmed reservation starts a liveness check: the first waiter is told to poll and gets the lock only
 -- when it does. Absent waiters are skipped. They regain their place if they poll again while others are still
--- waiting (join.lua), so a wrong guess usually costs them one turn.
-local Clock = require('locks.clock')
-local Limits = require('locks.limits')
-local Notifications = require('locks.notifications')
+-- waiting (join-queue.lua), so a wrong guess usually costs them one turn.
+local Clock = require('locks.server-clock')
+local Limits = require('locks.script-work-limits')
+local Notifications = require('locks.waiter-notifications')
 local Queue = require('locks.queue')
 local Waiter = require('locks.waiter')
 

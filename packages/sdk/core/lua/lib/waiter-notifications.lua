@@ -2,11 +2,11 @@
 --
 --   granted nonce fence time ms   the lock is reserved for the waiter for `ms`, starting at `time`
 --   first nonce ms                poll in `ms` milliseconds
---   first nonce ms deputy         the same, for a backup waiter (watchers.lua)
+--   first nonce ms deputy         the same, for a backup waiter (lease-expiry-watchers.lua)
 --
 -- Waiters also poll, so a lost message usually only adds latency. At worst, the waiter misses its reservation
 -- and its client queues a new attempt.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 
 local Notifications = {}

@@ -1,5 +1,5 @@
 -- A waiter is an attempt plus everything needed to grant it the lock. Its encoded form, the queue entry, is
--- both passed to acquire.lua and stored in the queue. The client encodes it (target.ts).
+-- both passed to acquire.lua and stored in the queue. The client encodes it (attempt-types.ts).
 local Form = require('locks.delimited')
 
 local Waiter = {}
@@ -43,7 +43,7 @@ function Waiter.decode(entry, ticket)
   return waiter
 end
 
--- For fast-path.lua: matches an ENTRY with weight 1 and no lock-delay or capacity.
+-- For uncontended-mutex-path.lua: matches an ENTRY with weight 1 and no lock-delay or capacity.
 local UNCONTENDED = '^(%S+) (%S+) (%d+) 1 exclusive 0 %d+ %d+ %S+ [^~ ]*~?!? (%S+)$'
 
 function Waiter.decode_uncontended(entry)

@@ -23,14 +23,14 @@
 --   lease                      { attempt, owner, fence }
 --   write(begin, was_stopped)  calls `begin` right before its first write, and returns "written" or a
 --                              failure. `was_stopped`: an earlier execution called `begin`
-local Clock = require('locks.clock')
-local FastPath = require('locks.fast-path')
+local Clock = require('locks.server-clock')
+local FastPath = require('locks.uncontended-mutex-path')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')
-local Limits = require('locks.limits')
+local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
 local Release = require('locks.release')
-local Save = require('locks.save')
+local Save = require('locks.save-record')
 
 local WriteOnce = {}
 
@@ -89,7 +89,7 @@ local function write_if_held(locks, lease, write)
   return status
 end
 
--- The fast path (fast-path.lua) for one lock. Returns the status, or nil if it didn't call `write`.
+-- The fast path (uncontended-mutex-path.lua) for one lock. Returns the status, or nil if it didn't call `write`.
 function WriteOnce.run_fast(lease, write)
   local mutex = not receipt and FastPath.find_own(lease)
   if not mutex or tonumber(mutex.fence) ~= lease.fence or FastPath.has_expired(mutex) then return nil end

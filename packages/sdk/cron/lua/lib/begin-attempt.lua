@@ -1,10 +1,10 @@
 -- Decides whether a delivery starts an attempt. See ../begin.lua for the replies.
 -- `call`: { args, task, job }, from `Begin.read`.
-local Clock = require('locks.clock')
-local Job = require('jobs.job')
-local Reject = require('jobs.rejections')
-local Start = require('jobs.start')
-local Task = require('runs.task')
+local Clock = require('locks.server-clock')
+local Job = require('jobs.job-record')
+local Reject = require('jobs.start-rejections')
+local Start = require('jobs.record-attempt-start')
+local Task = require('runs.task-record')
 
 local Begin = {}
 

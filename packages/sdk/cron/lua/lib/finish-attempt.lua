@@ -1,9 +1,9 @@
 -- Records the end of a job attempt, or withdraws one that never ran. See ../finish.lua for the replies. `job`
 -- is nil if its record has a newer format, but the task record can still be written.
-local Clock = require('locks.clock')
-local Job = require('jobs.job')
-local Runs = require('jobs.runs')
-local Task = require('runs.task')
+local Clock = require('locks.server-clock')
+local Job = require('jobs.job-record')
+local Runs = require('jobs.run-history')
+local Task = require('runs.task-record')
 
 local Finish = {}
 

@@ -1,7 +1,7 @@
 -- The job record holds state shared by all of a job's occurrences. If a newer version wrote the record,
 -- `Job.read` returns nil, which makes the recording functions no-ops.
-local Clock = require('locks.clock')
-local Hash = require('runs.hash')
+local Clock = require('locks.server-clock')
+local Hash = require('runs.hash-fields')
 local Ttl = require('runs.ttl')
 
 local Job = {}
@@ -21,7 +21,7 @@ local JOB_FIELDS = {
   Hash.number('reserved_until', 'held', 0),
   Hash.text('reserved_for', 'holder'),
   -- Enforces lockAtLeastForMs for calls that would queue. Until the time in `arrival_until`, the only new
-  -- occurrence that may wait for the lock is the one in `arrival_of` (start.lua).
+  -- occurrence that may wait for the lock is the one in `arrival_of` (record-attempt-start.lua).
   Hash.number('arrival_until', 'arrival_until', 0),
   Hash.text('arrival_of', 'arrival_of'),
   -- The fencing token of the latest run under the job's lock.
@@ -30,7 +30,7 @@ local JOB_FIELDS = {
   Hash.number('started_at', 'started'),
   -- ID of the most recently started run. Skipped deliveries never evict it from the history.
   Hash.text('latest_run', 'run'),
-  -- Number of runs started, used to decide when to trim the history (start.lua). Legacy builds don't
+  -- Number of runs started, used to decide when to trim the history (record-attempt-start.lua). Legacy builds don't
   -- increment it.
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
@@ -46,7 +46,7 @@ local JOB_FIELDS = {
   Hash.number('lives_until', 'lives', 0),
 }
 
--- Returns nil if a newer version wrote the record. See runs.lua for `order_key` and `runs_key`.
+-- Returns nil if a newer version wrote the record. See run-history.lua for `order_key` and `runs_key`.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)
@@ -93,7 +93,7 @@ function Job.add_start(job, changes, attempt)
 end
 
 -- Call this before `Runs.record_end`. Later scripts treat a finished run in the history as proof that the job
--- was updated too (rejections.lua).
+-- was updated too (start-rejections.lua).
 function Job.record_success(job, task, at, ttl_ms)
   if not job then return end
   local changes = {}

@@ -2,7 +2,7 @@
 -- request. A delayed start request is normally recognized as stale by its fencing token, but this combined
 -- request has no token yet. Without this tracking, a delayed one could use up an attempt that nobody runs.
 local Recent = require('locks.recent-attempts')
-local Task = require('runs.task')
+local Task = require('runs.task-record')
 local Ttl = require('runs.ttl')
 
 local Calls = {}

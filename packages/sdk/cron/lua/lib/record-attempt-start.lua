@@ -1,10 +1,10 @@
--- The writes that begin.lua makes to start an attempt. `call`: { args, task, job }, from `Begin.read`.
-local Calls = require('jobs.calls')
-local Clock = require('locks.clock')
+-- The writes that begin-attempt.lua makes to start an attempt. `call`: { args, task, job }, from `Begin.read`.
+local Calls = require('jobs.recent-start-calls')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
-local Job = require('jobs.job')
-local Runs = require('jobs.runs')
-local Task = require('runs.task')
+local Job = require('jobs.job-record')
+local Runs = require('jobs.run-history')
+local Task = require('runs.task-record')
 local Ttl = require('runs.ttl')
 
 local Start = {}

@@ -1,9 +1,9 @@
--- Builds begin.lua's replies for calls that can't start. If the reply is final, the call is added to the
+-- Builds begin-attempt.lua's replies for calls that can't start. If the reply is final, the call is added to the
 -- history.
 -- `call`: { args, task, job }, from `Begin.read`.
-local Clock = require('locks.clock')
-local Job = require('jobs.job')
-local Runs = require('jobs.runs')
+local Clock = require('locks.server-clock')
+local Job = require('jobs.job-record')
+local Runs = require('jobs.run-history')
 
 local Reject = {}
 

@@ -1,5 +1,5 @@
-import { MINUTE_MS } from "../../../runs/validate.ts";
-import type { CronRunOptions } from "../../job/options.ts";
+import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
+import type { CronRunOptions } from "../../job/run-options.ts";
 
 /** The Cron Trigger passed to `scheduled`. */
 export interface CloudflareTrigger {

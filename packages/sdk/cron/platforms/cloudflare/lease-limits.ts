@@ -1,6 +1,6 @@
-import { MINUTE_MS } from "../../../runs/validate.ts";
-import { parseSchedule } from "../../schedule/schedule.ts";
-import type { CloudflareTrigger } from "./occurrence.ts";
+import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
+import { parseSchedule } from "../../schedule/parse-schedule.ts";
+import type { CloudflareTrigger } from "./identify-occurrence.ts";
 
 // A crashed run blocks its job until the lease expires, so the lease should be short. But each renewal uses one of the
 // free plan's 50 subrequests, so it should be no shorter than the schedule requires.

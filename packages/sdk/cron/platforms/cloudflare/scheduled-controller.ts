@@ -1,6 +1,6 @@
 import { invalid } from "../../../core/errors.ts";
-import type { ScheduledRun } from "../handler.ts";
-import type { CloudflareTrigger } from "./occurrence.ts";
+import type { ScheduledRun } from "../create-invocation-handler.ts";
+import type { CloudflareTrigger } from "./identify-occurrence.ts";
 
 /** The first argument of a Worker's `scheduled` handler. */
 export interface Controller extends CloudflareTrigger {

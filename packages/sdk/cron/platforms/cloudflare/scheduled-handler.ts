@@ -1,13 +1,17 @@
 import { invalid } from "../../../core/errors.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { parseSchedule } from "../../schedule/schedule.ts";
-import { warmUpScheduleParser } from "../../schedule/warm-up.ts";
-import { type CronHandlerOptions, createInvocationHandler, type ScheduledRun } from "../handler.ts";
-import { requireDone } from "../responses.ts";
+import { parseSchedule } from "../../schedule/parse-schedule.ts";
+import { warmUpScheduleParser } from "../../schedule/warm-up-parser.ts";
+import {
+  type CronHandlerOptions,
+  createInvocationHandler,
+  type ScheduledRun,
+} from "../create-invocation-handler.ts";
+import { requireDone } from "../outcome-responses.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
-import { asController, type Controller, checkScheduledArguments } from "./controller.ts";
+import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease-limits.ts";
-import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
+import { asController, type Controller, checkScheduledArguments } from "./scheduled-controller.ts";
 
 const CLOUDFLARE_PLATFORM = {
   maker: "cloudflareCron",

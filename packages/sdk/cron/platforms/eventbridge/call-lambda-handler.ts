@@ -1,7 +1,7 @@
-import { onAbort } from "../../../core/abort.ts";
+import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
-import { classifyResponse, UnsuccessfulWork } from "../../../runs/results/response-rule.ts";
-import type { WithRun } from "../with-run.ts";
+import { classifyResponse, UnsuccessfulWork } from "../../../runs/results/classify-response.ts";
+import type { WithRun } from "../attach-run-property.ts";
 
 /** Accepts the `Handler` type of `@types/aws-lambda`. */
 export type LambdaHandler<Event, Context, Result> = (

@@ -1,7 +1,7 @@
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
 import { shortenTriggerName } from "../trigger-name.ts";
-import { describeInvalidTime, NO_TIME_PROBLEM, readEvent, SET_INPUT_ADVICE } from "./occurrence.ts";
+import { describeInvalidTime, NO_TIME_PROBLEM, readEvent, SET_INPUT_ADVICE } from "./identify-occurrence.ts";
 
 interface Invocation {
   readonly occurrence: string;

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../runs/validate.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 
 const RATE_PATTERN = /^\s*rate\(\s*(\d+)\s*(minute|hour|day)s?\s*\)\s*$/;
 const UNIT_MS: Readonly<Record<string, number>> = { minute: MINUTE_MS, hour: HOUR_MS, day: DAY_MS };

@@ -1,16 +1,16 @@
 import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
-import { checkObject } from "../../../core/validate.ts";
-import { isUnsuccessfulResponse } from "../../../runs/results/response-rule.ts";
-import type { Outcome } from "../../job/outcome.ts";
-import { type CronHandlerOptions, createInvocationHandler } from "../handler.ts";
+import { checkObject } from "../../../core/validate-arguments.ts";
+import { isUnsuccessfulResponse } from "../../../runs/results/classify-response.ts";
+import type { Outcome } from "../../job/delivery-outcome.ts";
+import { withRun } from "../attach-run-property.ts";
+import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
-import { requireDone } from "../responses.ts";
-import { withRun } from "../with-run.ts";
-import { callHandler, type LambdaHandler } from "./call.ts";
-import { describeInvocation } from "./invocation.ts";
-import type { ScheduledEvent } from "./occurrence.ts";
-import { msUntilNextRateRun } from "./rate.ts";
+import { requireDone } from "../outcome-responses.ts";
+import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
+import { describeInvocation } from "./describe-invocation.ts";
+import type { ScheduledEvent } from "./identify-occurrence.ts";
+import { msUntilNextRateRun } from "./rate-expression.ts";
 
 /** The default `lockAtMostForMs`, unless the invocation has more time left. */
 const DEFAULT_TIME_LIMIT_MS = 900_000;

@@ -1,5 +1,5 @@
-import { DAY_MS, MINUTE_MS } from "../../../runs/validate.ts";
-import type { Outcome } from "../../job/outcome.ts";
+import { DAY_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
+import type { Outcome } from "../../job/delivery-outcome.ts";
 
 /**
  * Gives delays of 1, 5, and 25 minutes. Together, they outlast a run that holds the lock for the default 30 minutes.

@@ -1,20 +1,20 @@
 import { invalid } from "../../../core/errors.ts";
-import { processEnv, readVariable } from "../../../core/platform.ts";
+import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { checkObject } from "../../../core/validate.ts";
+import { checkObject } from "../../../core/validate-arguments.ts";
+import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
-import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
-import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
-import { MINUTE_MS } from "../../../runs/validate.ts";
-import { type CronHandlerOptions, createInvocationHandler } from "../handler.ts";
+import { FailedResponse, isResponse } from "../../../runs/results/classify-response.ts";
+import { asThrownSuccess } from "../../../runs/results/thrown-redirect-or-404.ts";
+import { type WithRun, withRun } from "../attach-run-property.ts";
+import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { answerFor, holdfastErrorResponse } from "../responses.ts";
-import { hasValidSecret, readSecrets } from "../secret.ts";
+import { answerFor, holdfastErrorResponse } from "../outcome-responses.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
-import { type WithRun, withRun } from "../with-run.ts";
-import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming.ts";
+import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
+import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming-request.ts";
 import { withRetryDelay } from "./retry-after.ts";
-import { findSignatureProblem } from "./signature.ts";
+import { findSignatureProblem } from "./verify-signature.ts";
 
 /**
  * The assumed time limit, because most hosts don't report theirs. It's long so that the lock doesn't expire before the

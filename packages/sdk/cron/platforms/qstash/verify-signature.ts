@@ -1,6 +1,6 @@
 import { base64url, type JWTPayload, jwtVerify } from "jose";
 import { hash } from "../../../core/digest.ts";
-import type { IncomingRequest } from "./incoming.ts";
+import type { IncomingRequest } from "./incoming-request.ts";
 import { matchesSignedUrl } from "./signed-url.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { ScheduledRun } from "../handler.ts";
+import type { ScheduledRun } from "../create-invocation-handler.ts";
 import type { RequestAdapter } from "./request-adapter.ts";
 
 /**

@@ -1,21 +1,25 @@
-import { createBackgroundRunner } from "../../../core/background.ts";
-import { processEnv, readVariable } from "../../../core/platform.ts";
+import { createBackgroundRunner } from "../../../core/background-work.ts";
+import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
+import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import {
   classifyResponse,
   FailedResponse,
   isResponse,
   mayBeTimeout,
   UnsuccessfulWork,
-} from "../../../runs/results/response-rule.ts";
-import { MINUTE_MS } from "../../../runs/validate.ts";
-import { type CronHandlerOptions, createInvocationHandler, type ScheduledRun } from "../handler.ts";
+} from "../../../runs/results/classify-response.ts";
+import {
+  type CronHandlerOptions,
+  createInvocationHandler,
+  type ScheduledRun,
+} from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { holdfastErrorResponse, responseForOutcome } from "../responses.ts";
-import { hasValidSecret, readSecrets } from "../secret.ts";
+import { holdfastErrorResponse, responseForOutcome } from "../outcome-responses.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
-import { describeInvocation } from "./invocation.ts";
+import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
+import { describeInvocation } from "./describe-invocation.ts";
+import { rejectUnauthorized } from "./reject-unauthorized.ts";
 import type { RequestAdapter } from "./request-adapter.ts";
-import { rejectUnauthorized } from "./unauthorized.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
 const DEFAULT_TIME_LIMIT_MS = 5 * MINUTE_MS;

@@ -1,8 +1,8 @@
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
-import type { CronRunOptions } from "../../job/options.ts";
+import type { CronRunOptions } from "../../job/run-options.ts";
 import { manualOccurrence } from "../../schedule/occurrence.ts";
 import { shortenTriggerName } from "../trigger-name.ts";
-import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
+import { findLongestDelayMs, fromVercel, readScheduleName } from "./identify-occurrence.ts";
 import type { WebRequest } from "./request-adapter.ts";
 
 /** Returns an environment variable, or "" if it isn't set. */

@@ -1,7 +1,7 @@
 import { invalid } from "../../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../../../runs/validate.ts";
-import type { CronRunOptions } from "../../job/options.ts";
-import { parseStoredSchedule, timesBetween } from "../../schedule/schedule.ts";
+import { HOUR_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
+import type { CronRunOptions } from "../../job/run-options.ts";
+import { parseStoredSchedule, timesBetween } from "../../schedule/parse-schedule.ts";
 
 /** The `handleSchedule` argument in `@vercel/schedules`, and the payload of a schedule's queue message. */
 export interface VercelRun {

@@ -1,8 +1,8 @@
 import type { NotInferred } from "../../../runs/no-infer.ts";
-import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
+import type { CronHandlerOptions, ScheduledRun } from "../create-invocation-handler.ts";
 import type { JobName } from "../job-name.ts";
 import { awaitResponseEnd } from "./await-response-end.ts";
-import { createDeliveryHandler } from "./delivery.ts";
+import { createDeliveryHandler } from "./delivery-handler.ts";
 import { createRequestAdapter, type RouteInput, type RouteResponse } from "./request-adapter.ts";
 import { trackNextCallback } from "./track-next-callback.ts";
 

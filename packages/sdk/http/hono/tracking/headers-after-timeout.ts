@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
-import { isBodyInUse } from "./body-end.ts";
-import { onResponse, replaceMethod } from "./context-writes.ts";
-import { consumeStatusCalls, readStepStatus, trackStatusCalls } from "./late-status.ts";
+import { onResponse, replaceMethod } from "./intercept-context-writes.ts";
+import { isBodyInUse } from "./response-body-end.ts";
+import { consumeStatusCalls, readStepStatus, trackStatusCalls } from "./status-after-timeout.ts";
 
 // After a timeout, the handler shares its context with the response sent to the client. Builders such as `c.json()`
 // copy that response's headers, so the handler's response would inherit the timeout's content type, encoding, or

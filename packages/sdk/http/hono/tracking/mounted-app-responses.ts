@@ -1,6 +1,6 @@
 import type { Context, Next } from "hono";
-import { copyErrorResponse, onResponse } from "./context-writes.ts";
-import { recordMountedResponse, type StepRun } from "./step-run.ts";
+import { copyErrorResponse, onResponse } from "./intercept-context-writes.ts";
+import { recordMountedResponse, type StepRun } from "./record-middleware-result.ts";
 
 // If a mounted app has its own `onError`, Hono wraps each of that app's steps to handle their errors. The wrapper drops
 // a step's response if the context already has one, such as after a timeout, and nothing else references the dropped

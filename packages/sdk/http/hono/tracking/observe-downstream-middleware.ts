@@ -1,10 +1,16 @@
 import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
 import { invalid } from "../../../core/errors.ts";
-import { isolateHeaders, runWithIsolatedHeaders } from "./late-headers.ts";
-import { runMountedStep } from "./mounted-apps.ts";
-import { matchedEntries, type RouterEntry } from "./router.ts";
-import { beginStepRun, recordStepEnd, recordStepError, type Step, type StepRun } from "./step-run.ts";
+import { isolateHeaders, runWithIsolatedHeaders } from "./headers-after-timeout.ts";
+import { matchedEntries, type RouterEntry } from "./matched-route-entries.ts";
+import { runMountedStep } from "./mounted-app-responses.ts";
+import {
+  beginStepRun,
+  recordStepEnd,
+  recordStepError,
+  type Step,
+  type StepRun,
+} from "./record-middleware-result.ts";
 
 // Tracks a request through Hono. A step is a middleware or handler that matches the request.
 //

@@ -1,8 +1,8 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { copyErrorResponse, onResponse, onSubstepStart } from "./context-writes.ts";
-import { readHeaders } from "./late-headers.ts";
-import { hasErrorWithoutResponse } from "./late-status.ts";
+import { readHeaders } from "./headers-after-timeout.ts";
+import { copyErrorResponse, onResponse, onSubstepStart } from "./intercept-context-writes.ts";
+import { hasErrorWithoutResponse } from "./status-after-timeout.ts";
 
 export interface Step {
   /** Whether this is its route's last step. Broader routes, such as a 404 page, may still follow. */

@@ -1,5 +1,5 @@
-import { withResolvers } from "../../../runs/with-resolvers.ts";
-import { type Bytes, drainBody } from "../../bodies.ts";
+import { withResolvers } from "../../../runs/promise-with-resolvers.ts";
+import { type Bytes, drainBody } from "../../body-streams.ts";
 
 // The end of a response's body shows that the code producing it has finished. A canceled body doesn't show that,
 // because Hono's stream callbacks keep running after a cancel. So unwanted bodies are drained instead of canceled.

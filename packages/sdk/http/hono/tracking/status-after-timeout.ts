@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { onResponse, replaceMethod } from "./context-writes.ts";
+import { onResponse, replaceMethod } from "./intercept-context-writes.ts";
 
 // A status set with `c.status()` persists for the whole request. If a timeout sets one, the handler's later `c.json()`
 // would inherit it. A successful payment would then be stored as a 504, or get a 408 that releases its key.

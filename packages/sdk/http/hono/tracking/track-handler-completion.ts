@@ -1,5 +1,6 @@
 import type { Context, Next } from "hono";
-import { withResolvers } from "../../../runs/with-resolvers.ts";
+import { withResolvers } from "../../../runs/promise-with-resolvers.ts";
+import { observeDownstreamSteps } from "./observe-downstream-middleware.ts";
 import {
   isHttpException,
   isSameResponse,
@@ -7,12 +8,11 @@ import {
   recordStepError,
   recordStepResponse,
   type StepRun,
-} from "./step-run.ts";
-import { observeDownstreamSteps } from "./steps.ts";
+} from "./record-middleware-result.ts";
 
 // Tracks the work downstream of `idempotency` or `lockRoute` to completion and finds the handler's own response.
 //
-// Read steps.ts next, then step-run.ts. The other files only matter after a timeout responds.
+// Read observe-downstream-middleware.ts next, then record-middleware-result.ts. The other files only matter after a timeout responds.
 
 /** The downstream work: the handler and any middleware in between. */
 export interface HandlerTracker {

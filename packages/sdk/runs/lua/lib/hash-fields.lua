@@ -3,7 +3,7 @@
 -- A record's `format` is 1 if missing. Newer versions may add fields, which this version preserves. If they
 -- change what a field or key means, they increment the format, and this version leaves the record alone.
 local Form = require('locks.delimited')
-local Reply = require('locks.reply')
+local Reply = require('locks.pcall-reply')
 
 local Hash = {}
 
@@ -59,7 +59,7 @@ function Hash.read(key, fields)
   return decode(fields, { unpack(values, 2) })
 end
 
--- Must stay a single command, because a script can be terminated between commands (see task.lua).
+-- Must stay a single command, because a script can be terminated between commands (see task-record.lua).
 function Hash.write(key, fields, changes)
   local names_and_values = {}
   for _, field in ipairs(fields) do

@@ -4,9 +4,9 @@
 -- A script can be terminated after any command, with no rollback, so each change is committed by a single
 -- `Task.write`. Writes before that commit have no effect on their own. Writes after it are redone by a retry
 -- or a subsequent request.
-local Clock = require('locks.clock')
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
-local Hash = require('runs.hash')
+local Hash = require('runs.hash-fields')
 local Ttl = require('runs.ttl')
 
 local Task = {}
@@ -31,7 +31,7 @@ local TASK_FIELDS = {
   -- The call that started the latest attempt while acquiring its lock. See `Task.encode_begun_by`.
   Hash.text('begun_by', 'call'),
   -- Jobs only: recent calls that either gave up or started an attempt in the request that acquired the lock
-  -- (calls.lua).
+  -- (recent-start-calls.lua).
   Hash.text('calls', 'calls'),
   -- `once` only: recent calls that cleared the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),

@@ -1,7 +1,7 @@
 -- A script can be terminated after any command, so each key gets its TTL before it's written. Otherwise,
 -- keys could persist forever.
 local Form = require('locks.delimited')
-local Reply = require('locks.reply')
+local Reply = require('locks.pcall-reply')
 
 local Ttl = {}
 

@@ -1,7 +1,7 @@
-import { taskLock } from "../../../runs/commands/keys.ts";
+import { taskLock } from "../../../runs/commands/redis-key-names.ts";
 import type { TableName } from "../../memory/database/database.ts";
-import { parseTaskKey } from "../../memory/jobs/task.ts";
-import { sha1Hex } from "../digest.ts";
+import { parseTaskKey } from "../../memory/jobs/task-state.ts";
+import { sha1Hex } from "../sha1-hex.ts";
 
 // Cloudflare bills for each row written, and counts each index entry as another row. To reduce writes, values that
 // change together share a record, and a record's address is its row ID, which needs no index.

@@ -1,5 +1,5 @@
-import type { Storage } from "../platform.ts";
-import { addressRangeOf, MAX_ROWS_PER_RECORD } from "./addresses.ts";
+import type { Storage } from "../cloudflare-types.ts";
+import { addressRangeOf, MAX_ROWS_PER_RECORD } from "./record-row-ids.ts";
 
 // An object's only SQL table. Each record is a string at an address, split across rows as needed.
 

@@ -1,7 +1,7 @@
-import { DAY_MS, HOUR_MS } from "../../../runs/validate.ts";
-import type { Storage } from "../platform.ts";
-import { MAX_ROWS_PER_RECORD } from "./addresses.ts";
-import { deleteRecord, listExpiries } from "./rows.ts";
+import { DAY_MS, HOUR_MS } from "../../../runs/limits-and-validation.ts";
+import type { Storage } from "../cloudflare-types.ts";
+import { MAX_ROWS_PER_RECORD } from "./record-row-ids.ts";
+import { deleteRecord, listExpiries } from "./sql-queries.ts";
 
 // An alarm periodically deletes expired records. This only frees storage, because commands already ignore expired data.
 //

@@ -1,11 +1,11 @@
 import { newerVersionError } from "../../../core/commands/script-caller.ts";
-import { HOUR_MS } from "../../../runs/validate.ts";
+import { HOUR_MS } from "../../../runs/limits-and-validation.ts";
 import type { TableName } from "../../memory/database/database.ts";
-import type { ExpiringValue } from "../../memory/database/table.ts";
-import { type Lock, withComputedExpiry } from "../../memory/lock/lock.ts";
-import { decodeTaggedJson, encodeTaggedJson } from "../json.ts";
-import type { Storage } from "../platform.ts";
-import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./rows.ts";
+import type { ExpiringValue } from "../../memory/database/expiring-table.ts";
+import { type Lock, withComputedExpiry } from "../../memory/lock/lock-state.ts";
+import type { Storage } from "../cloudflare-types.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "../tagged-json.ts";
+import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./sql-queries.ts";
 
 /**
  * How long a record outlives the timestamp in its last fencing token. An object may restart on a machine whose clock is

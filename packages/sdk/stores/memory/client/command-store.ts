@@ -1,15 +1,15 @@
-import type { CommandStore } from "../../../core/commands/command-store.ts";
 import type { GuardStore } from "../../../core/commands/guard-command.ts";
+import type { CommandStore } from "../../../core/commands/scriptless-store.ts";
 import { invalid } from "../../../core/errors.ts";
 import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
 import type { FirstStore } from "../../../first/commands/first-command.ts";
-import type { OnceStore } from "../../../once/commands/once-commands.ts";
-import type { CombinedJobStore } from "../../../runs/commands/combined-job-commands.ts";
+import type { OnceStore } from "../../../once/commands/combined-lock-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
-import type { CommandCall } from "../commands.ts";
+import type { CombinedJobStore } from "../../../runs/commands/piggyback-job-commands.ts";
+import type { CommandCall } from "../command-registry.ts";
 import { combinedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
 import { lockCommands } from "./lock-commands.ts";
-import { type CommandCallScript, createSender } from "./send.ts";
+import { type CommandCallScript, createSender } from "./send-command.ts";
 
 /**
  * A store that turns each command into a `CommandCall`, which `deliverCall` executes locally or remotely.

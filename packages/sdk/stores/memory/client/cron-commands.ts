@@ -1,12 +1,12 @@
-import { subscribeTo } from "../../../core/commands/connection.ts";
+import { subscribeTo } from "../../../core/commands/lock-client-connection.ts";
 import type { RunOptions, Store } from "../../../core/store/store.ts";
-import type { OnceCommands } from "../../../once/commands/once-commands.ts";
-import type { CombinedJobCommands } from "../../../runs/commands/combined-job-commands.ts";
+import type { OnceCommands } from "../../../once/commands/combined-lock-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
+import type { CombinedJobCommands } from "../../../runs/commands/piggyback-job-commands.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
-import type { ReadWithAttempts, RunningAttempt } from "../jobs/running-attempt.ts";
-import { LOCK_RETENTION_MS } from "../lock/lock.ts";
-import { createSender } from "./send.ts";
+import type { ReadWithAttempts, RunningAttempt } from "../jobs/detect-crashed-attempts.ts";
+import { LOCK_RETENTION_MS } from "../lock/lock-state.ts";
+import { createSender } from "./send-command.ts";
 
 /** Pass `locks` if the runs' locks are in another store. */
 export function cronCommands(

@@ -1,10 +1,10 @@
 import { listNames } from "../../../core/commands/list-keys.ts";
 import type { StoreCommands } from "../../../core/commands/lock-commands.ts";
 import { withEvents } from "../../../core/commands/script-caller.ts";
-import { checkValueKey } from "../../../core/commands/value-commands.ts";
+import { checkValueKey } from "../../../core/commands/update-value-commands.ts";
 import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { createSender, type SendCommand } from "./send.ts";
+import { createSender, type SendCommand } from "./send-command.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   const send = createSender(store, namespace);

@@ -1,5 +1,5 @@
 import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
-import type { CommandCall, Commands } from "../commands.ts";
+import type { CommandCall, Commands } from "../command-registry.ts";
 import type { CommandContext } from "../database/database.ts";
 
 // Every command is sent through the store's `run` method, as a script object that holds a `CommandCall` instead of Lua. As

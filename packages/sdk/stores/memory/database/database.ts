@@ -1,6 +1,6 @@
-import { namespacedChannel } from "../../../core/commands/channels.ts";
-import { type Channels, createChannels } from "./channels.ts";
-import { type ExpiringValue, MapTable, type Table } from "./table.ts";
+import { namespacedChannel } from "../../../core/commands/notification-channels.ts";
+import { type ExpiringValue, MapTable, type Table } from "./expiring-table.ts";
+import { type Channels, createChannels } from "./pub-sub-channels.ts";
 
 export type TableName =
   | "names"
@@ -14,7 +14,7 @@ export type TableName =
 
 /**
  * The storage that commands use: in-memory maps or Durable Object storage. The Durable Object stores table values
- * verbatim, so changing their fields changes its format (`durable-object/storage/rows.ts`).
+ * verbatim, so changing their fields changes its format (`durable-object/storage/sql-queries.ts`).
  */
 export interface Database {
   table(context: CommandContext, name: TableName): Table<ExpiringValue>;

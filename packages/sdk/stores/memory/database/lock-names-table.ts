@@ -1,6 +1,6 @@
 import { HoldfastError } from "../../../core/errors.ts";
 import { type CommandContext, openTable } from "./database.ts";
-import type { ExpiringValue, Table } from "./table.ts";
+import type { ExpiringValue, Table } from "./expiring-table.ts";
 
 /** What a name refers to: exactly one kind of lock, or a latch. */
 export interface NameRecord extends ExpiringValue {

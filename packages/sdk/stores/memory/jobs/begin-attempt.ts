@@ -1,16 +1,6 @@
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
-import { addRun, endRun } from "./history.ts";
-import {
-  clampScheduledTime,
-  findPreviousScheduledTime,
-  jobsTable,
-  type Reservation,
-  recordStart,
-  retainJob,
-} from "./job.ts";
-import { legacyListRetentionMs } from "./legacy.ts";
 import {
   type Delivery,
   rejectAsBusy,
@@ -18,7 +8,17 @@ import {
   rejectAsRunning,
   rejectAsSucceeded,
   rejectAsTooSoon,
-} from "./rejections.ts";
+} from "./begin-rejections.ts";
+import {
+  clampScheduledTime,
+  findPreviousScheduledTime,
+  jobsTable,
+  type Reservation,
+  recordStart,
+  retainJob,
+} from "./job-state.ts";
+import { legacyListRetentionMs } from "./legacy.ts";
+import { addRun, endRun } from "./run-history.ts";
 import {
   compareAttempts,
   findTask,
@@ -28,7 +28,7 @@ import {
   runningRetentionMs,
   saveTask,
   startAttempt,
-} from "./task.ts";
+} from "./task-state.ts";
 
 /**
  * Starts an attempt under the task's lock, or reports why it can't. A request without a lease (`fence` is 0) never

@@ -1,9 +1,9 @@
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
-import { addRun, countRejectedOccurrences } from "./history.ts";
-import type { Job, Reservation } from "./job.ts";
-import type { TaskState } from "./task.ts";
+import type { Job, Reservation } from "./job-state.ts";
+import { addRun, countRejectedOccurrences } from "./run-history.ts";
+import type { TaskState } from "./task-state.ts";
 
 // Replies from `begin` that don't start an attempt. If the client will give up after the reply, the skip is recorded in
 // the job's history.

@@ -1,6 +1,6 @@
-import { chooseLockName } from "../../../runs/commands/keys.ts";
+import { chooseLockName } from "../../../runs/commands/redis-key-names.ts";
 import type { CommandContext } from "../database/database.ts";
-import { runId, type TaskState } from "./task.ts";
+import { runId, type TaskState } from "./task-state.ts";
 
 // A killed process records no outcome. The only sign that its attempt is over is that the attempt no longer holds its
 // lock, which may be in another store. A command therefore reports the running attempts that it encounters. The caller

@@ -1,8 +1,8 @@
-import { onceChannel, taskLock } from "../../../runs/commands/keys.ts";
+import { onceChannel, taskLock } from "../../../runs/commands/redis-key-names.ts";
 import type { FinishAsk, FinishReply, Task } from "../../../runs/commands/task-commands.ts";
 import { type CommandContext, publish } from "../database/database.ts";
-import { dropRun, endRun } from "./history.ts";
-import { jobsTable, retainJob } from "./job.ts";
+import { jobsTable, retainJob } from "./job-state.ts";
+import { dropRun, endRun } from "./run-history.ts";
 import {
   compareAttempts,
   findTask,
@@ -14,7 +14,7 @@ import {
   runningRetentionMs,
   saveTask,
   type TaskState,
-} from "./task.ts";
+} from "./task-state.ts";
 
 /** Records an attempt's outcome, even if its `begin` never arrived. */
 export function finish(context: CommandContext, request: FinishAsk): FinishReply {

@@ -1,7 +1,7 @@
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
-import { MAX_EARLY_START_MS } from "../../../runs/validate.ts";
+import { MAX_EARLY_START_MS } from "../../../runs/limits-and-validation.ts";
 import { type CommandContext, openTable } from "../database/database.ts";
-import type { Table } from "../database/table.ts";
+import type { Table } from "../database/expiring-table.ts";
 
 /** State shared by a job's occurrences. */
 export interface Job {

@@ -1,5 +1,5 @@
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
-import { DAY_MS } from "../../../runs/validate.ts";
+import { DAY_MS } from "../../../runs/limits-and-validation.ts";
 
 /** Matches a schedule of five or six fields whose day, month, and weekday fields are all `*`. */
 const DAILY_SCHEDULE_PATTERN = /^(\S+ ){2,3}\* \* \*$/;

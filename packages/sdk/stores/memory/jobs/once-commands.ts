@@ -1,20 +1,23 @@
+import type { Claim } from "../../../core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../../core/commands/piggyback.ts";
-import type { Claim } from "../../../core/commands/target.ts";
+import type {
+  PiggybackAcquireReply,
+  PiggybackReleaseReply,
+} from "../../../core/commands/piggyback-scripts.ts";
 import type {
   OnceBeginReply,
   OnceBeginRequest,
   OnceCallId,
   OnceFinishRequest,
-} from "../../../once/commands/once-commands.ts";
+} from "../../../once/commands/combined-lock-commands.ts";
 import type { FinishReply } from "../../../runs/commands/task-commands.ts";
-import { fingerprintsDiffer } from "../../../runs/validate.ts";
+import { fingerprintsDiffer } from "../../../runs/limits-and-validation.ts";
 import type { CommandContext } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
 import { findOwnLease } from "../lock/holders.ts";
-import { release } from "../lock/leases.ts";
-import { findLock, type LockRequest } from "../lock/lock.ts";
-import { classifyOutcome, notifyWaiters, recordOutcome } from "./finish.ts";
+import { release } from "../lock/lease-commands.ts";
+import { findLock, type LockRequest } from "../lock/lock-state.ts";
+import { classifyOutcome, notifyWaiters, recordOutcome } from "./finish-attempt.ts";
 import {
   compareAttempts,
   findTask,
@@ -28,7 +31,7 @@ import {
   saveTask,
   startAttempt,
   type TaskState,
-} from "./task.ts";
+} from "./task-state.ts";
 
 // `once` starts an attempt in the request that acquires its lock, and finishes the attempt in the request that releases
 // the lock. Waiting calls don't queue. They're all notified when an attempt ends, and then they read its result.

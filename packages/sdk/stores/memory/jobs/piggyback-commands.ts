@@ -1,15 +1,15 @@
+import type { Claim } from "../../../core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { PiggybackAcquireReply } from "../../../core/commands/piggyback.ts";
-import type { Claim } from "../../../core/commands/target.ts";
-import type { FinishAndReleaseReply } from "../../../runs/commands/combined-commands.ts";
-import type { DeliveryStartRequest, JobCall } from "../../../runs/commands/combined-job-commands.ts";
+import type { PiggybackAcquireReply } from "../../../core/commands/piggyback-scripts.ts";
+import type { DeliveryStartRequest, JobCall } from "../../../runs/commands/piggyback-job-commands.ts";
+import type { FinishAndReleaseReply } from "../../../runs/commands/piggyback-task-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
-import { release } from "../lock/leases.ts";
-import type { LockRequest } from "../lock/lock.ts";
-import { begin } from "./begin.ts";
-import { finish, withdrawAttempt } from "./finish.ts";
+import { release } from "../lock/lease-commands.ts";
+import type { LockRequest } from "../lock/lock-state.ts";
+import { begin } from "./begin-attempt.ts";
+import { finish, withdrawAttempt } from "./finish-attempt.ts";
 import {
   findTask,
   hasFingerprintConflict,
@@ -18,7 +18,7 @@ import {
   retainTask,
   runningRetentionMs,
   type TaskState,
-} from "./task.ts";
+} from "./task-state.ts";
 
 // Runs a job in two requests: the start is piggybacked on the acquire, and the finish on the release.
 

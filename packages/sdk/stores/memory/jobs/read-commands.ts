@@ -8,10 +8,10 @@ import type {
   TaskRecord,
 } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
-import { copyJson, hasStarted, historiesTable } from "./history.ts";
-import { jobsTable } from "./job.ts";
-import type { AttemptEndedCheck } from "./running-attempt.ts";
-import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
+import type { AttemptEndedCheck } from "./detect-crashed-attempts.ts";
+import { jobsTable } from "./job-state.ts";
+import { copyJson, hasStarted, historiesTable } from "./run-history.ts";
+import { findTask, hasSharedResult, runId, type TaskState } from "./task-state.ts";
 
 export function readTaskRecord(
   context: CommandContext,

@@ -1,6 +1,6 @@
 import type { CommandContext } from "../database/database.ts";
-import { historiesTable } from "./history.ts";
-import { jobsTable } from "./job.ts";
+import { jobsTable } from "./job-state.ts";
+import { historiesTable } from "./run-history.ts";
 
 /** Deletes a job and its history, but keeps its tasks so no occurrence runs twice. */
 export function removeJob(context: CommandContext, name: string): boolean {

@@ -1,8 +1,8 @@
 import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
-import { endRun } from "./history.ts";
-import type { AttemptEndedCheck } from "./running-attempt.ts";
-import { findTask, runId } from "./task.ts";
+import type { AttemptEndedCheck } from "./detect-crashed-attempts.ts";
+import { endRun } from "./run-history.ts";
+import { findTask, runId } from "./task-state.ts";
 
 export function reopen(
   context: CommandContext,

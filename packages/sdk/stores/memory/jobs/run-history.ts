@@ -1,7 +1,7 @@
 import type { BeginAsk, RunRecord, Task } from "../../../runs/commands/task-commands.ts";
-import { TASK_LIMITS } from "../../../runs/validate.ts";
+import { TASK_LIMITS } from "../../../runs/limits-and-validation.ts";
 import { type CommandContext, openTable } from "../database/database.ts";
-import type { Table } from "../database/table.ts";
+import type { Table } from "../database/expiring-table.ts";
 
 // A job's runs and skipped deliveries. These functions ignore `once` keys, which have no history.
 

@@ -1,12 +1,12 @@
 import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-commands.ts";
-import { fingerprintsDiffer } from "../../../runs/validate.ts";
+import { fingerprintsDiffer } from "../../../runs/limits-and-validation.ts";
 import { type CommandContext, openTable } from "../database/database.ts";
-import type { Table } from "../database/table.ts";
+import type { Table } from "../database/expiring-table.ts";
 
 // A task is a job occurrence or a `once` key. Its attempts run one at a time under an ordinary lock, and its state
 // determines whether another is needed.
 //
-// Suggested reading order: begin.ts, finish.ts, combined.ts, once.ts, job.ts.
+// Suggested reading order: begin-attempt.ts, finish-attempt.ts, piggyback-commands.ts, once-commands.ts, job-state.ts.
 
 /** Identifies an attempt by its fencing token and its number within that lease. Both only increase. */
 export interface AttemptId {

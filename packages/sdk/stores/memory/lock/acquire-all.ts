@@ -1,7 +1,7 @@
-import type { AcquireAllReply } from "../../../core/commands/replies.ts";
-import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/target.ts";
+import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/attempt-types.ts";
+import type { AcquireAllReply } from "../../../core/commands/decode-replies.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError } from "../database/names.ts";
+import { kindMismatchError } from "../database/lock-names-table.ts";
 import {
   describeBusy,
   extendLease,
@@ -11,8 +11,8 @@ import {
   nextFence,
   raiseFence,
 } from "./holders.ts";
-import { hasAttemptEnded, openLock, readLock } from "./lock.ts";
-import { advanceLockState } from "./queue.ts";
+import { hasAttemptEnded, openLock, readLock } from "./lock-state.ts";
+import { advanceLockState } from "./waiter-queue.ts";
 
 /**
  * Acquires all the mutexes if they're all free, and none otherwise. Never queues. They share one fencing token, so the

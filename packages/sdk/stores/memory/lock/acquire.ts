@@ -1,7 +1,7 @@
+import type { AcquireReply } from "../../../core/commands/decode-replies.ts";
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
-import type { AcquireReply } from "../../../core/commands/replies.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError } from "../database/names.ts";
+import { kindMismatchError } from "../database/lock-names-table.ts";
 import {
   describeBusy,
   endLease,
@@ -11,8 +11,8 @@ import {
   grantLease,
   hasCapacity,
 } from "./holders.ts";
-import { type Holder, hasAttemptEnded, type Lock, type LockRequest, openLock } from "./lock.ts";
-import { advanceLockState, findWaiter, joinQueue, leaveQueue, listActiveWaiters } from "./queue.ts";
+import { type Holder, hasAttemptEnded, type Lock, type LockRequest, openLock } from "./lock-state.ts";
+import { advanceLockState, findWaiter, joinQueue, leaveQueue, listActiveWaiters } from "./waiter-queue.ts";
 
 /**
  * Handles every stage of an attempt: acquiring a free lock, queuing for a held one, polling, and confirming a

@@ -1,10 +1,10 @@
-import type { Target } from "../../../core/commands/target.ts";
+import type { Target } from "../../../core/commands/attempt-types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { namesTable } from "../database/names.ts";
+import { namesTable } from "../database/lock-names-table.ts";
 import { endLease, expireLeases } from "./holders.ts";
 import { hashAttempt } from "./inspect.ts";
-import { type Holder, openLock, readLock, recordRequestOutcome } from "./lock.ts";
-import { advanceLockState } from "./queue.ts";
+import { type Holder, openLock, readLock, recordRequestOutcome } from "./lock-state.ts";
+import { advanceLockState } from "./waiter-queue.ts";
 
 // Operator commands. `callId` identifies each call so that a retry doesn't undo later changes.
 

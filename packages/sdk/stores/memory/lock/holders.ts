@@ -1,6 +1,6 @@
-import type { Busy } from "../../../core/commands/replies.ts";
-import type { Claim } from "../../../core/commands/target.ts";
-import { type Holder, type Lock, type LockRequest, recordRequestOutcome } from "./lock.ts";
+import type { Claim } from "../../../core/commands/attempt-types.ts";
+import type { Busy } from "../../../core/commands/decode-replies.ts";
+import { type Holder, type Lock, type LockRequest, recordRequestOutcome } from "./lock-state.ts";
 
 export function findHolder(lock: Lock, attemptId: string): Holder | undefined {
   return lock.holders.find((holder) => holder.attempt === attemptId);

@@ -1,13 +1,13 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { ListedLock } from "../../../core/commands/records.ts";
-import type { HolderReply, InspectReply, WaiterReply } from "../../../core/commands/replies.ts";
-import type { AttemptTerms } from "../../../core/commands/target.ts";
+import type { AttemptTerms } from "../../../core/commands/attempt-types.ts";
+import type { HolderReply, InspectReply, WaiterReply } from "../../../core/commands/decode-replies.ts";
+import type { ListedLock } from "../../../core/commands/read-lock-records.ts";
 import type { Json } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
 import { sortByExpiry, usedWeight } from "./holders.ts";
-import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
-import { advanceLockState, hasTimedOut, isWaiterAbsent, listActiveWaiters } from "./queue.ts";
+import { findLock, type Holder, readLock, type Waiter } from "./lock-state.ts";
+import { advanceLockState, hasTimedOut, isWaiterAbsent, listActiveWaiters } from "./waiter-queue.ts";
 
 export function inspect(context: CommandContext, name: string, limit: number): InspectReply {
   const lock = readLock(context, name);

@@ -1,8 +1,8 @@
-import type { ConvertReply } from "../../../core/commands/replies.ts";
-import type { Claim, Target } from "../../../core/commands/target.ts";
+import type { Claim, Target } from "../../../core/commands/attempt-types.ts";
+import type { ConvertReply } from "../../../core/commands/decode-replies.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError, namesTable } from "../database/names.ts";
+import { kindMismatchError, namesTable } from "../database/lock-names-table.ts";
 import {
   endLease,
   expireLeases,
@@ -12,8 +12,8 @@ import {
   nextFence,
   raiseFence,
 } from "./holders.ts";
-import { findLock, type Holder, LOCK_RETENTION_MS, type Lock, openLock, readLock } from "./lock.ts";
-import { advanceLockState, leaveQueue } from "./queue.ts";
+import { findLock, type Holder, LOCK_RETENTION_MS, type Lock, openLock, readLock } from "./lock-state.ts";
+import { advanceLockState, leaveQueue } from "./waiter-queue.ts";
 
 // Commands that follow `acquire`. Each may arrive twice or late.
 

@@ -1,13 +1,13 @@
-import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
+import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/attempt-types.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError, namesTable } from "../database/names.ts";
+import { kindMismatchError, namesTable } from "../database/lock-names-table.ts";
 
 // All lock kinds share one state machine: a lock has a capacity, each holder uses its weight of that capacity, and
 // other callers queue. A mutex has capacity 1, a semaphore's capacity is its permit count, and a writer weighs as much
 // as all possible readers combined. Timestamps are store time, in milliseconds since the epoch.
 //
-// Suggested reading order: holders.ts, queue.ts, acquire.ts, leases.ts.
+// Suggested reading order: holders.ts, waiter-queue.ts, acquire.ts, lease-commands.ts.
 
 export interface Lock {
   /** `unused` means nobody has tried to acquire the lock yet. */

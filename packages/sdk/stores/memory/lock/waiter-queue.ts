@@ -1,6 +1,6 @@
 import { type CommandContext, hasSubscriber, publish } from "../database/database.ts";
 import { expireLeases, grantLease, hasCapacity, nextFreeTime } from "./holders.ts";
-import type { Lock, LockRequest, Waiter } from "./lock.ts";
+import type { Lock, LockRequest, Waiter } from "./lock-state.ts";
 
 // The store has no timers. The next command on a lock removes expired leases and serves the waiters.
 

@@ -1,8 +1,8 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import type { Connection, SendCommand } from "../store/connection.ts";
+import type { Connection, SendCommand } from "../store/client-connection.ts";
 import { watchConnectionErrors } from "../store/connection-errors.ts";
-import { SUBSCRIBER_MODE_MESSAGE } from "../store/send.ts";
-import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
+import { SUBSCRIBER_MODE_MESSAGE } from "../store/send-commands.ts";
+import { type Subscriber, type SubscriberEvents, tryServers } from "../store/shared-subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**

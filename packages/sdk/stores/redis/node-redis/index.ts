@@ -1,7 +1,7 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import type { Connection, SendBatch, SendCommand } from "../store/connection.ts";
+import type { Connection, SendBatch, SendCommand } from "../store/client-connection.ts";
 import { watchConnectionErrors } from "../store/connection-errors.ts";
-import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
+import { type Subscriber, type SubscriberEvents, tryServers } from "../store/shared-subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**

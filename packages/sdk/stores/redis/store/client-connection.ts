@@ -1,6 +1,6 @@
 import calculateSlot from "cluster-key-slot";
 import { HoldfastError } from "../../../core/index.ts";
-import type { OpenSubscriber } from "./subscriber.ts";
+import type { OpenSubscriber } from "./shared-subscriber.ts";
 
 /**
  * Sends a command and returns the reply, modifying neither. Call `signal()` to get the signal that aborts waiting for

@@ -1,7 +1,7 @@
 import { connectionFailedMessage } from "../../../core/store/fetch-failure.ts";
 import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
 import { isDatabaseStoppedError } from "../../../core/store/server-error.ts";
-import type { Connection, SendCommand } from "./connection.ts";
+import type { Connection, SendCommand } from "./client-connection.ts";
 
 /**
  * Sends commands through the client. The client may queue a command and send it after the attempt has timed out, but

@@ -6,9 +6,15 @@ import {
   type StoreTiming,
   serverError,
 } from "../../../core/store/index.ts";
-import { type Connection, checkKeyPrefix, checkSameSlot, type SendCommand, slotOf } from "./connection.ts";
-import { createTransportSend, unusableClientError } from "./send.ts";
-import { shareSubscriber } from "./subscriber.ts";
+import {
+  type Connection,
+  checkKeyPrefix,
+  checkSameSlot,
+  type SendCommand,
+  slotOf,
+} from "./client-connection.ts";
+import { createTransportSend, unusableClientError } from "./send-commands.ts";
+import { shareSubscriber } from "./shared-subscriber.ts";
 
 /** Only Upstash supports key locking. Trying it on any other server would make every new client's first script fail. */
 function isUpstash({ host }: Connection): boolean {

@@ -1,5 +1,5 @@
 import type { ProblemBody } from "../../../protocol/index.ts";
-import { syncClock } from "./clock.ts";
+import { syncClock } from "./server-clock.ts";
 
 const REQUEST_TIMEOUT_MS = 15_000;
 

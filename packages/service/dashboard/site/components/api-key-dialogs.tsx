@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { CreatedKey, CreateKeyRequest, KeyInfo, Scope } from "../../../protocol/index.ts";
 import type { Session } from "../state/session.ts";
-import { FormDialog } from "./dialog.tsx";
-import { SafeText } from "./text.tsx";
+import { FormDialog } from "./form-dialog.tsx";
+import { SafeText } from "./untrusted-text.tsx";
 
 const SCOPE_DESCRIPTIONS: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { formatTime } from "./format.ts";
+import { formatTime } from "./formatters.ts";
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

@@ -2,8 +2,8 @@ import { systemClock } from "@holdfast/sdk";
 import { type ExplainedKey, type ForgetResult, randomToken } from "@holdfast/sdk/internal";
 import { useMemo } from "preact/hooks";
 import type { Session } from "../state/session.ts";
-import { FormDialog } from "./dialog.tsx";
-import { SafeText } from "./text.tsx";
+import { FormDialog } from "./form-dialog.tsx";
+import { SafeText } from "./untrusted-text.tsx";
 
 interface ForgetDialogProps {
   readonly session: Session;

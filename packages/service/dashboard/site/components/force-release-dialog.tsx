@@ -1,11 +1,11 @@
 import { useRef } from "preact/hooks";
 import type { BreakAnswer, InspectionBody } from "../../../protocol/index.ts";
 import { buildPath } from "../api/client.ts";
-import { now } from "../api/clock.ts";
+import { now } from "../api/server-clock.ts";
 import type { Session } from "../state/session.ts";
-import { FormDialog } from "./dialog.tsx";
-import { formatAge, pluralize } from "./format.ts";
-import { HolderLabel, SafeText } from "./text.tsx";
+import { FormDialog } from "./form-dialog.tsx";
+import { formatAge, pluralize } from "./formatters.ts";
+import { HolderLabel, SafeText } from "./untrusted-text.tsx";
 
 interface ForceReleaseDialogProps {
   readonly session: Session;

@@ -8,7 +8,7 @@ import {
   formatTime,
   formatTimeLeft,
   pluralize,
-} from "./format.ts";
+} from "./formatters.ts";
 
 test.each([
   [0, "0 ms"],

@@ -1,13 +1,13 @@
 import type { HistoryBody } from "../../../protocol/index.ts";
-import { now } from "../api/clock.ts";
-import { useQuery } from "../state/refresher.ts";
+import { now } from "../api/server-clock.ts";
+import { useQuery } from "../state/poller.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
-import { buildSpans, type Span, spanStartTime } from "../state/spans.ts";
-import { formatDuration } from "./format.ts";
-import { EmptyState, ErrorNotice, Table } from "./primitives.tsx";
-import { SafeText } from "./text.tsx";
-import { AbsoluteTime } from "./values.tsx";
+import { buildSpans, type Span, spanStartTime } from "../state/timeline-spans.ts";
+import { formatDuration } from "./formatters.ts";
+import { AbsoluteTime } from "./time-and-lock-labels.tsx";
+import { EmptyState, ErrorNotice, Table } from "./ui-primitives.tsx";
+import { SafeText } from "./untrusted-text.tsx";
 
 const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 2000 };
 const MAX_EVENTS = 500;

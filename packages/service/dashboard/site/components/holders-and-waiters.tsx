@@ -2,11 +2,11 @@ import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InspectionBody } from "../../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
-import { now } from "../api/clock.ts";
-import { formatAge, formatCount } from "./format.ts";
-import { DetailItem, useCollapsedRows } from "./primitives.tsx";
-import { HolderLabel, MetadataLine } from "./text.tsx";
-import { FencingToken, TimeLeft } from "./values.tsx";
+import { now } from "../api/server-clock.ts";
+import { formatAge, formatCount } from "./formatters.ts";
+import { FencingToken, TimeLeft } from "./time-and-lock-labels.tsx";
+import { DetailItem, useCollapsedRows } from "./ui-primitives.tsx";
+import { HolderLabel, MetadataLine } from "./untrusted-text.tsx";
 
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];

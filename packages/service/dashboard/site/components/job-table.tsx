@@ -1,10 +1,10 @@
-import type { JobRow } from "../state/jobs.ts";
+import { describeProblem, findLatestRun, stateOfJob } from "../state/job-run-status.ts";
+import type { JobRow } from "../state/load-jobs.ts";
 import { linkTo } from "../state/route.ts";
-import { describeProblem, findLatestRun, stateOfJob } from "../state/runs.ts";
-import { Table } from "./primitives.tsx";
 import { RUN_ICONS, StatusIcon, StatusLabel } from "./status-icons.tsx";
-import { SafeText } from "./text.tsx";
-import { formatElapsed, RelativeTime } from "./values.tsx";
+import { formatElapsed, RelativeTime } from "./time-and-lock-labels.tsx";
+import { Table } from "./ui-primitives.tsx";
+import { SafeText } from "./untrusted-text.tsx";
 
 export function JobTable({ rows }: { rows: readonly JobRow[] }) {
   return (

@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import type { ApiError } from "../api/client.ts";
-import { describeEventCounts, type EventRow, groupEventRows } from "../state/spans.ts";
-import { formatDuration } from "./format.ts";
-import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./primitives.tsx";
-import { HolderLabel, SafeText } from "./text.tsx";
-import { AbsoluteTime, FencingToken } from "./values.tsx";
+import { describeEventCounts, type EventRow, groupEventRows } from "../state/timeline-spans.ts";
+import { formatDuration } from "./formatters.ts";
+import { AbsoluteTime, FencingToken } from "./time-and-lock-labels.tsx";
+import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./ui-primitives.tsx";
+import { HolderLabel, SafeText } from "./untrusted-text.tsx";
 
 const INITIAL_ROWS = 25;
 const FAILURE_EVENT_TYPES = new Set(["lost", "broken", "expired"]);

@@ -1,10 +1,10 @@
 import type { LockRow } from "../../../protocol/index.ts";
-import { now } from "../api/clock.ts";
+import { now } from "../api/server-clock.ts";
 import { linkTo, setViewParams } from "../state/route.ts";
-import { formatAge, formatCount } from "./format.ts";
-import { Table } from "./primitives.tsx";
-import { HolderLabel, SafeText } from "./text.tsx";
-import { FencingToken, KindLabel, TimeLeft } from "./values.tsx";
+import { formatAge, formatCount } from "./formatters.ts";
+import { FencingToken, KindLabel, TimeLeft } from "./time-and-lock-labels.tsx";
+import { Table } from "./ui-primitives.tsx";
+import { HolderLabel, SafeText } from "./untrusted-text.tsx";
 
 export const SORT_KEYS = ["name", "held", "ends", "waiting"] as const;
 export type SortKey = (typeof SORT_KEYS)[number];

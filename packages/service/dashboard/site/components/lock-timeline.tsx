@@ -1,10 +1,10 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { now } from "../api/clock.ts";
+import { now } from "../api/server-clock.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
-import { buildLanes, buildSpans, type Span, spanStartTime } from "../state/spans.ts";
+import { buildLanes, buildSpans, type Span, spanStartTime } from "../state/timeline-spans.ts";
 import { Chart } from "./chart.tsx";
-import { ToggleGroup } from "./fields.tsx";
-import { escapeInvisible, formatDuration, formatTime, pluralize } from "./format.ts";
+import { escapeInvisible, formatDuration, formatTime, pluralize } from "./formatters.ts";
+import { ToggleGroup } from "./list-controls.tsx";
 import { Legend, StatusIcon } from "./status-icons.tsx";
 
 const MAX_LANES = 10;

@@ -7,16 +7,16 @@ import {
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { canReadOnceKey, loadOnceKey } from "../state/once.ts";
-import { usePoller } from "../state/refresher.ts";
+import { canReadOnceKey, loadOnceKey } from "../state/load-once-key.ts";
+import { usePoller } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
-import { useFormSubmit } from "./dialog.tsx";
-import { ForgetDialog } from "./forget-dialog.tsx";
-import { formatCount } from "./format.ts";
-import { DetailItem, ErrorNotice } from "./primitives.tsx";
+import { ForgetDialog } from "./clear-once-key-dialog.tsx";
+import { useFormSubmit } from "./form-dialog.tsx";
+import { formatCount } from "./formatters.ts";
 import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
-import { ErrorText, MetadataBlock, SafeText } from "./text.tsx";
-import { AbsoluteTime, RelativeTime } from "./values.tsx";
+import { AbsoluteTime, RelativeTime } from "./time-and-lock-labels.tsx";
+import { DetailItem, ErrorNotice } from "./ui-primitives.tsx";
+import { ErrorText, MetadataBlock, SafeText } from "./untrusted-text.tsx";
 
 const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 400 };
 

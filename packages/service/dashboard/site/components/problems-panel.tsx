@@ -1,13 +1,13 @@
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
-import { now } from "../api/clock.ts";
-import { useQuery } from "../state/refresher.ts";
+import { now } from "../api/server-clock.ts";
+import { describeProblem, stateOfJob } from "../state/job-run-status.ts";
+import { useQuery } from "../state/poller.ts";
 import { linkTo } from "../state/route.ts";
-import { describeProblem, stateOfJob } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
-import { formatAge, formatCount, pluralize } from "./format.ts";
-import { SafeText } from "./text.tsx";
-import { formatElapsed } from "./values.tsx";
+import { formatAge, formatCount, pluralize } from "./formatters.ts";
+import { formatElapsed } from "./time-and-lock-labels.tsx";
+import { SafeText } from "./untrusted-text.tsx";
 
 const MAX_ROWS = 5;
 const STALE_AFTER_MS = 60_000;

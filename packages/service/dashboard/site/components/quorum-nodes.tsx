@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { InspectionBody, NodesBody } from "../../../protocol/index.ts";
-import { useQuery } from "../state/refresher.ts";
+import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
-import { formatAge, formatDuration } from "./format.ts";
-import { ErrorNotice, Table } from "./primitives.tsx";
+import { formatAge, formatDuration } from "./formatters.ts";
 import { type IconSpec, StatusLabel } from "./status-icons.tsx";
-import { HolderLabel } from "./text.tsx";
-import { FencingToken } from "./values.tsx";
+import { FencingToken } from "./time-and-lock-labels.tsx";
+import { ErrorNotice, Table } from "./ui-primitives.tsx";
+import { HolderLabel } from "./untrusted-text.tsx";
 
 type QuorumNode = NodesBody["nodes"][number];
 type NodeVoteList = NonNullable<InspectionBody["nodes"]>;

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { RunManyAgainAnswer } from "../../../protocol/index.ts";
-import { listRunInstructions, type RunInstructions } from "../state/run-instructions.ts";
-import { type Run, summarizeError } from "../state/runs.ts";
+import { type Run, summarizeError } from "../state/job-run-status.ts";
+import { listRunInstructions, type RunInstructions } from "../state/manual-run-instructions.ts";
 import type { Session } from "../state/session.ts";
-import { FormDialog } from "./dialog.tsx";
-import { pluralize } from "./format.ts";
-import { SafeText } from "./text.tsx";
+import { FormDialog } from "./form-dialog.tsx";
+import { pluralize } from "./formatters.ts";
+import { SafeText } from "./untrusted-text.tsx";
 
 const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>> = {
   reopened: "will run again on its next delivery",

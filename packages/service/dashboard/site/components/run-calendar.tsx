@@ -6,7 +6,7 @@ import {
   type CalendarSlot,
   type CalendarUnit,
   formatSlotTime,
-} from "../state/calendar.ts";
+} from "../state/run-calendar-grid.ts";
 import { RUN_ICONS, StatusIcon } from "./status-icons.tsx";
 
 interface RunCalendarProps {

@@ -1,13 +1,19 @@
 import { useSignal } from "@preact/signals";
-import { now } from "../api/clock.ts";
-import { isLatestRun, listFailures, type Run, runDurationMs, summarizeError } from "../state/runs.ts";
+import { now } from "../api/server-clock.ts";
+import {
+  isLatestRun,
+  listFailures,
+  type Run,
+  runDurationMs,
+  summarizeError,
+} from "../state/job-run-status.ts";
 import type { Session } from "../state/session.ts";
-import { formatAge, formatCount, formatDuration } from "./format.ts";
-import { Table, useCollapsedRows } from "./primitives.tsx";
-import { RunAgainDialog } from "./run-again.tsx";
+import { formatAge, formatCount, formatDuration } from "./formatters.ts";
+import { RunAgainDialog } from "./run-again-dialog.tsx";
 import { RUN_ICONS, StatusLabel } from "./status-icons.tsx";
-import { ErrorText, MetadataBlock, SafeText } from "./text.tsx";
-import { AbsoluteTime } from "./values.tsx";
+import { AbsoluteTime } from "./time-and-lock-labels.tsx";
+import { Table, useCollapsedRows } from "./ui-primitives.tsx";
+import { ErrorText, MetadataBlock, SafeText } from "./untrusted-text.tsx";
 
 const INITIAL_ROWS = 25;
 /** Longer or multiline errors are collapsed. */

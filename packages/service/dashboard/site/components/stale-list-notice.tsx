@@ -1,5 +1,5 @@
 import type { LockPageBody } from "../../../protocol/index.ts";
-import { formatElapsed } from "./values.tsx";
+import { formatElapsed } from "./time-and-lock-labels.tsx";
 
 /** If the last scan was at least this long ago, the list warns that locks may be missing. */
 const STALE_AFTER_MS = 30_000;

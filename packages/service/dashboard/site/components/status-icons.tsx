@@ -1,4 +1,4 @@
-import type { RunState } from "../state/runs.ts";
+import type { RunState } from "../state/job-run-status.ts";
 
 /** Marks differ by shape as well as color. Path coordinates range from -1 to 1. */
 const SHAPE_PATHS = {

@@ -1,5 +1,5 @@
-import { now } from "../api/clock.ts";
-import { formatAge, formatTime, formatTimeLeft, TIME_ZONE } from "./format.ts";
+import { now } from "../api/server-clock.ts";
+import { formatAge, formatTime, formatTimeLeft, TIME_ZONE } from "./formatters.ts";
 
 interface TimeLeftProps {
   readonly since: number;

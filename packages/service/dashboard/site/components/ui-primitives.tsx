@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { ApiError } from "../api/client.ts";
-import type { Poller } from "../state/refresher.ts";
-import { formatDuration } from "./format.ts";
+import type { Poller } from "../state/poller.ts";
+import { formatDuration } from "./formatters.ts";
 
 /** Screen readers resume here after navigation. */
 export function PageTitle({ children }: { children: ComponentChildren }) {

@@ -1,5 +1,5 @@
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
-import { escapeInvisible, splitAtInvisible } from "./format.ts";
+import { escapeInvisible, splitAtInvisible } from "./formatters.ts";
 
 /** Renders untrusted text so it can't inject markup, change the surrounding text direction, or hide characters. */
 

@@ -1,8 +1,8 @@
 import { render } from "preact";
-import "../styles/tokens.css";
+import "../styles/design-tokens.css";
 import "../styles/base.css";
 import "../styles/layout.css";
-import "../styles/docs.css";
+import "../styles/api-reference.css";
 import {
   apiKey,
   DescriptionText,
@@ -11,7 +11,7 @@ import {
   type OpenApiDocument,
   type OperationProps,
   TryItForm,
-} from "./api.tsx";
+} from "./openapi-explorer.tsx";
 
 function ApiReference({ api }: { api: OpenApiDocument }) {
   const operations = Object.entries(api.paths).flatMap(([path, methods]) =>

@@ -7,7 +7,7 @@ import {
   type Run,
   type RunState,
   stateOfJob,
-} from "./runs.ts";
+} from "./job-run-status.ts";
 
 const run = (state: RunState, startedAt: number, more: Partial<Run> = {}) =>
   ({ id: `${startedAt}`, occurrence: `${startedAt}`, state, startedAt, error: null, ...more }) as Run;

@@ -1,6 +1,6 @@
 import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
 import { type Api, buildPath } from "../api/client.ts";
-import { hasProblem, type Run } from "./runs.ts";
+import { hasProblem, type Run } from "./job-run-status.ts";
 
 /**
  * Maximum requests per page of jobs. The service can return empty pages before the last one, so filling a page may take

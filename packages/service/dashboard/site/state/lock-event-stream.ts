@@ -2,8 +2,8 @@ import { type Signal, signal } from "@preact/signals";
 import { createParser } from "eventsource-parser";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import { type Api, ApiError } from "../api/client.ts";
-import { activityEvents, isIdle } from "./idle.ts";
-import { waitForTimeoutOrEvent } from "./refresher.ts";
+import { activityEvents, isIdle } from "./idle-detection.ts";
+import { waitForTimeoutOrEvent } from "./poller.ts";
 
 const MIN_RETRY_MS = 500;
 const MAX_RETRY_MS = 15_000;

@@ -1,4 +1,4 @@
-import type { Run } from "./runs.ts";
+import type { Run } from "./job-run-status.ts";
 
 // The service can't start jobs, so the dashboard shows how to start one manually. The instructions always specify the
 // occurrence to run. A request that just imitated the scheduler's could be attributed to a different occurrence, and

@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { ApiError, type QueryParams } from "../api/client.ts";
-import { activityEvents, idleMsAt } from "./idle.ts";
+import { activityEvents, idleMsAt } from "./idle-detection.ts";
 import { getPollDelay } from "./poll-interval.ts";
 import type { Session } from "./session.ts";
 

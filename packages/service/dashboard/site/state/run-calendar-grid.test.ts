@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { buildCalendar, chooseUnit } from "./calendar.ts";
-import type { Run } from "./runs.ts";
+import type { Run } from "./job-run-status.ts";
+import { buildCalendar, chooseUnit } from "./run-calendar-grid.ts";
 
 const NOW = new Date(2026, 10, 21, 14, 5).getTime(); // a Saturday
 const MINUTE = 60_000;

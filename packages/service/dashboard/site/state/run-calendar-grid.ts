@@ -1,4 +1,4 @@
-import { dueAt, findWorstState, type Run, type RunState } from "./runs.ts";
+import { dueAt, findWorstState, type Run, type RunState } from "./job-run-status.ts";
 
 /** Groups runs by minute, hour or day, in the browser's time zone. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { buildLanes, buildSpans, describeEventCounts, groupEventRows } from "./spans.ts";
+import { buildLanes, buildSpans, describeEventCounts, groupEventRows } from "./timeline-spans.ts";
 
 let last = 0;
 const event = (

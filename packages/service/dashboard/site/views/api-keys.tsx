@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
-import { Pager, SearchField, usePagination } from "../components/fields.tsx";
-import { formatDate, formatDuration, pluralize } from "../components/format.ts";
-import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/key-dialogs.tsx";
-import { EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
-import { SafeText } from "../components/text.tsx";
-import { RelativeTime } from "../components/values.tsx";
-import { useQuery } from "../state/refresher.ts";
+import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/api-key-dialogs.tsx";
+import { formatDate, formatDuration, pluralize } from "../components/formatters.ts";
+import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
+import { RelativeTime } from "../components/time-and-lock-labels.tsx";
+import { EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
+import { SafeText } from "../components/untrusted-text.tsx";
+import { useQuery } from "../state/poller.ts";
 import { viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 

@@ -1,8 +1,8 @@
 import type { AuditEntry } from "../../../protocol/index.ts";
-import { EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
-import { SafeText } from "../components/text.tsx";
-import { AbsoluteTime } from "../components/values.tsx";
-import { useQuery } from "../state/refresher.ts";
+import { AbsoluteTime } from "../components/time-and-lock-labels.tsx";
+import { EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
+import { SafeText } from "../components/untrusted-text.tsx";
+import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
 
 export function AuditView({ session }: { session: Session }) {

@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
-import { Pager, SearchField, usePagination } from "../components/fields.tsx";
-import { formatCount, pluralize } from "../components/format.ts";
+import { formatCount, pluralize } from "../components/formatters.ts";
 import { JobTable } from "../components/job-table.tsx";
-import { EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
-import { RunAgainDialog } from "../components/run-again.tsx";
-import { type JobList, loadJobs } from "../state/jobs.ts";
-import { usePoller } from "../state/refresher.ts";
+import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
+import { RunAgainDialog } from "../components/run-again-dialog.tsx";
+import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.tsx";
+import { listFailures, type Run } from "../state/job-run-status.ts";
+import { type JobList, loadJobs } from "../state/load-jobs.ts";
+import { usePoller } from "../state/poller.ts";
 import { viewParams } from "../state/route.ts";
-import { listFailures, type Run } from "../state/runs.ts";
 import type { Session } from "../state/session.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 5000 };

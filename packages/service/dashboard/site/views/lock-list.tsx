@@ -1,17 +1,17 @@
 import { candidateKeys } from "@holdfast/sdk/internal";
 import { useEffect } from "preact/hooks";
 import type { LockPageBody } from "../../../protocol/index.ts";
-import { Pager, SearchField, usePagination } from "../components/fields.tsx";
-import { formatCount, pluralize } from "../components/format.ts";
-import { FreshnessNotice } from "../components/freshness.tsx";
+import { formatCount, pluralize } from "../components/formatters.ts";
 import { HolderHistory } from "../components/holder-history.tsx";
+import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
 import { LockTable, SORT_KEYS, type SortKey } from "../components/lock-table.tsx";
-import { OnceKeys } from "../components/once-keys.tsx";
-import { EmptyState, PageTitle, QueryResult } from "../components/primitives.tsx";
+import { OnceKeys } from "../components/once-key-cards.tsx";
 import { ProblemsPanel } from "../components/problems-panel.tsx";
-import { SafeText } from "../components/text.tsx";
-import { watchLockEvents } from "../state/live.ts";
-import { useQuery } from "../state/refresher.ts";
+import { FreshnessNotice } from "../components/stale-list-notice.tsx";
+import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.tsx";
+import { SafeText } from "../components/untrusted-text.tsx";
+import { watchLockEvents } from "../state/lock-event-stream.ts";
+import { useQuery } from "../state/poller.ts";
 import { linkTo, setViewParams, type ViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 

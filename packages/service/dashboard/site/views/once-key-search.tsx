@@ -1,11 +1,11 @@
 import { candidateKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { ApiError } from "../api/client.ts";
-import { useFormSubmit } from "../components/dialog.tsx";
-import { SearchField, ToggleGroup } from "../components/fields.tsx";
-import { OnceKeys } from "../components/once-keys.tsx";
-import { EmptyState, PageTitle } from "../components/primitives.tsx";
-import { canReadOnceKey } from "../state/once.ts";
+import { useFormSubmit } from "../components/form-dialog.tsx";
+import { SearchField, ToggleGroup } from "../components/list-controls.tsx";
+import { OnceKeys } from "../components/once-key-cards.tsx";
+import { EmptyState, PageTitle } from "../components/ui-primitives.tsx";
+import { canReadOnceKey } from "../state/load-once-key.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 

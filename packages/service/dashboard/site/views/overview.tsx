@@ -1,11 +1,11 @@
 import type { OverviewBody } from "../../../protocol/index.ts";
 import { Chart } from "../components/chart.tsx";
-import { ToggleGroup } from "../components/fields.tsx";
-import { formatCount, formatDuration, formatPercent, formatTime } from "../components/format.ts";
-import { QuorumNodesPanel } from "../components/nodes.tsx";
-import { DetailItem, EmptyState, PageTitle, QueryResult, Table } from "../components/primitives.tsx";
+import { formatCount, formatDuration, formatPercent, formatTime } from "../components/formatters.ts";
+import { ToggleGroup } from "../components/list-controls.tsx";
+import { QuorumNodesPanel } from "../components/quorum-nodes.tsx";
 import { type Color, Legend } from "../components/status-icons.tsx";
-import { useQuery } from "../state/refresher.ts";
+import { DetailItem, EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
+import { useQuery } from "../state/poller.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 

@@ -1,4 +1,4 @@
-import { useFormSubmit } from "../components/dialog.tsx";
+import { useFormSubmit } from "../components/form-dialog.tsx";
 import icon from "../icon.svg";
 import { signIn, signOutReason, TENANT_PATTERN } from "../state/session.ts";
 

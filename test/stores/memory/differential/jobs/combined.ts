@@ -1,5 +1,5 @@
-import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/target.ts";
-import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/keys.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import {
   claimOf,

@@ -1,5 +1,5 @@
-import type { Random } from "../../../../../packages/dev/testing/random.ts";
-import { DAY_MS } from "../../../../../packages/sdk/core/limits.ts";
+import type { Random } from "../../../../../packages/dev/testing/seeded-random.ts";
+import { DAY_MS } from "../../../../../packages/sdk/core/argument-limits.ts";
 import type { Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare.ts";
 import * as carried from "./combined.ts";

@@ -1,5 +1,5 @@
-import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/target.ts";
-import { chooseLockName } from "../../../../../packages/sdk/runs/commands/keys.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import { chooseLockName } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import type { Operation } from "../compare.ts";
 import { JOB, type JobSequenceState } from "./sequence-state.ts";

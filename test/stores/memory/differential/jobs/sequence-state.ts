@@ -1,9 +1,12 @@
 import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/combined-commands.ts";
+import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/job-lock-piggyback.ts";
 import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
-import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
-import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/combined-job-commands.ts";
+import {
+  type OnceCommands,
+  onceCommands,
+} from "../../../../../packages/sdk/once/commands/combined-lock-commands.ts";
+import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/piggyback-job-commands.ts";
 import {
   jobKeys,
   jobListKeys,
@@ -11,14 +14,14 @@ import {
   onceChannel,
   taskKeys,
   taskLock,
-} from "../../../../../packages/sdk/runs/commands/keys.ts";
+} from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { CronCommands, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import { namesTable } from "../../../../../packages/sdk/stores/memory/database/names.ts";
-import { historiesTable } from "../../../../../packages/sdk/stores/memory/jobs/history.ts";
-import { jobsTable } from "../../../../../packages/sdk/stores/memory/jobs/job.ts";
-import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task.ts";
+import { namesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
+import { jobsTable } from "../../../../../packages/sdk/stores/memory/jobs/job-state.ts";
+import { historiesTable } from "../../../../../packages/sdk/stores/memory/jobs/run-history.ts";
+import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task-state.ts";
 import { findHolder } from "../../../../../packages/sdk/stores/memory/lock/holders.ts";
-import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
+import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
 import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableJobReply,

@@ -1,6 +1,6 @@
-import type { Random } from "../../../../../packages/dev/testing/random.ts";
-import { latchChannel } from "../../../../../packages/sdk/core/commands/channels.ts";
-import type { LockKind } from "../../../../../packages/sdk/core/commands/target.ts";
+import type { Random } from "../../../../../packages/dev/testing/seeded-random.ts";
+import type { LockKind } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import { latchChannel } from "../../../../../packages/sdk/core/commands/notification-channels.ts";
 import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare.ts";
 import { advanceTime, withPause } from "./advance-time.ts";
 import type { Attempt, LockOperation } from "./operations.ts";

@@ -1,10 +1,10 @@
+import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/argument-limits.ts";
+import type { Target } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
-import type { Target } from "../../../../../packages/sdk/core/commands/target.ts";
-import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
 import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";
 import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
-import type { LockRequest } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
+import type { LockRequest } from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
 import type { Operation } from "../compare.ts";
 import { isUntrackedRetry, returnsToEmptyQueue } from "../differences.ts";
 import type { LockSequenceState } from "./sequence-state.ts";

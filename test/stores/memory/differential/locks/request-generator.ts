@@ -1,13 +1,13 @@
-import type { Random } from "../../../../../packages/dev/testing/random.ts";
-import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
-import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
+import type { Random } from "../../../../../packages/dev/testing/seeded-random.ts";
+import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/argument-limits.ts";
 import {
   type AttemptTerms,
   type LockKind,
   mutex,
   type Target,
-} from "../../../../../packages/sdk/core/commands/target.ts";
-import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
+} from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
+import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { pickWeighted } from "../compare.ts";
 import type { Attempt } from "./operations.ts";
 import { LOCK_NAMES } from "./sequence-state.ts";

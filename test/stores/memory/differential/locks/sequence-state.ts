@@ -2,9 +2,13 @@ import { listNamedLocks } from "../../../../../packages/sdk/core/commands/list-l
 import type { StoreCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { hasSubscriber } from "../../../../../packages/sdk/stores/memory/database/database.ts";
-import { namesTable } from "../../../../../packages/sdk/stores/memory/database/names.ts";
-import { findLock, type Lock, type Waiter } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
-import { listActiveWaiters } from "../../../../../packages/sdk/stores/memory/lock/queue.ts";
+import { namesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
+import {
+  findLock,
+  type Lock,
+  type Waiter,
+} from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
+import { listActiveWaiters } from "../../../../../packages/sdk/stores/memory/lock/waiter-queue.ts";
 import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableReply,

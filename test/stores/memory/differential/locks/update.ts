@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
-import type { ValueSnapshot } from "../../../../../packages/sdk/core/commands/value-commands.ts";
-import { valuesTable } from "../../../../../packages/sdk/stores/memory/guard.ts";
+import type { ValueSnapshot } from "../../../../../packages/sdk/core/commands/update-value-commands.ts";
+import { valuesTable } from "../../../../../packages/sdk/stores/memory/guard-command.ts";
 import { assertSame } from "../compare.ts";
 import { type Attempt, acquire, acquireRequest, type LockOperation, request } from "./operations.ts";
 
