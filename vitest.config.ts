@@ -11,7 +11,7 @@ import {
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
 import { filePatterns } from "./test/support/group-patterns.ts";
 import { GROUPS } from "./test/support/groups.mjs";
-import { SlowFilesFirstSequencer } from "./test/support/longest-first.ts";
+import { SlowFilesFirstSequencer } from "./test/support/slow-files-first-sequencer.ts";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
@@ -27,8 +27,8 @@ const shared = {
   globalSetup: ["test/support/prepare-group.ts"],
   setupFiles: [
     "test/support/require-fresh-build.ts",
-    "test/support/property-seed.ts",
-    "test/support/attempt-hook.ts",
+    "test/support/fast-check-seed.ts",
+    "test/support/retry-isolation-hook.ts",
   ],
   // These timeouts only catch hangs. Tests shouldn't fail for being slow.
   hookTimeout: 120_000,

@@ -1,8 +1,13 @@
 import { globSync, readFileSync } from "node:fs";
-import { MODULES } from "./boundaries/modules.ts";
-import { findLayerEntry, findViolations, LAYER_ENTRIES, TEST_FILE_PATTERN } from "./boundaries/violations.ts";
+import {
+  findLayerEntry,
+  findViolations,
+  LAYER_ENTRIES,
+  TEST_FILE_PATTERN,
+} from "./boundaries/import-violations.ts";
+import { MODULES } from "./boundaries/module-layers.ts";
 
-// Part of `pnpm lint`. Enforces the import layering in `boundaries/modules.ts`.
+// Part of `pnpm lint`. Enforces the import layering in `boundaries/module-layers.ts`.
 
 const PACKAGES = new URL("../packages/", import.meta.url);
 
@@ -30,7 +35,7 @@ const problems = [
 ];
 if (problems.length > 0) {
   console.error(
-    `${problems.join("\n")}\nModules and their layers are defined in scripts/boundaries/modules.ts.`,
+    `${problems.join("\n")}\nModules and their layers are defined in scripts/boundaries/module-layers.ts.`,
   );
   process.exitCode = 1;
 }

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { generate } from "./lua/generate.ts";
+import { generate } from "./lua/generate-script-modules.ts";
 
 // Fails unless the built package matches the Lua on disk. They can differ if the build is stale, or if a script was
 // saved during a build and Turbo cached that build anyway.

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { listLuaFiles, readFile, SDK } from "./lua/sources.ts";
+import { listLuaFiles, readFile, SDK } from "./lua/source-files.ts";
 
 // `npm run check:lua` checks the Lua files with StyLua and luacheck. `--write` formats them.
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build } from "vite";
-import { watchScripts } from "./lua/watch.ts";
+import { watchScripts } from "./lua/regenerate-on-change.ts";
 import { ENTRIES, PACKAGES } from "./package/entries.ts";
 
 // `pnpm dev` runs the Worker's `dev.mjs` against the sources instead of the built package. Wrangler reloads

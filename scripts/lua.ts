@@ -1,5 +1,5 @@
-import { writeScripts } from "./lua/generate.ts";
-import { describeErrorLine } from "./lua/locate.ts";
+import { writeScripts } from "./lua/generate-script-modules.ts";
+import { describeErrorLine } from "./lua/locate-error-line.ts";
 
 // Generates the script modules for locks, `once`, and jobs. `npm run generate -- acquire 412` prints the source line
 // that a server error refers to.

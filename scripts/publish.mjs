@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv, env, exit } from "node:process";
 import { fileURLToPath } from "node:url";
-import { withAbsoluteLinks, withInstallFromNpm } from "./package/published-pages.mjs";
+import { withAbsoluteLinks, withInstallFromNpm } from "./package/adapt-docs-for-npm.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const manifest = JSON.parse(read("package.json"));

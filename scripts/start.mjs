@@ -6,7 +6,7 @@ import { execPath, exit } from "node:process";
 import { install, ROOT } from "./workspace.mjs";
 
 install("build");
-await Promise.all([run("scripts/package/build.ts", "--no-types"), run("scripts/start/database.ts")]);
+await Promise.all([run("scripts/package/build.ts", "--no-types"), run("scripts/start/install-database.ts")]);
 const { register } = await import("tsx/esm/api");
 register();
 await import("./start.ts");

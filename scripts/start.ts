@@ -1,6 +1,6 @@
 import { once as firstEvent } from "node:events";
 import type * as Gateway from "../packages/dev/gateway/index.ts";
-import { type Client, httpClient, runContentionDemo, sdkClient } from "./start/demo.ts";
+import { type Client, httpClient, runContentionDemo, sdkClient } from "./start/contention-demo.ts";
 import {
   createShutdownSignal,
   findProblems,
@@ -8,7 +8,7 @@ import {
   grantLine,
   nextSteps,
   resultTable,
-} from "./start/report.ts";
+} from "./start/demo-report.ts";
 import {
   describePortConflicts,
   HOST,
@@ -16,7 +16,7 @@ import {
   type StartOptions,
   startService,
   USAGE,
-} from "./start/service.ts";
+} from "./start/lock-service.ts";
 
 // `npm start` runs the whole service locally and shows clients competing for a lock.
 

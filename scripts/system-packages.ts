@@ -1,6 +1,6 @@
 import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis-process.ts";
 import { isCi } from "../packages/dev/testing/node/redis-test-engines.ts";
-import { installOnDebian } from "./installers/debian.ts";
+import { installOnDebian } from "./installers/redis-from-debian.ts";
 import { installRedisServer } from "./installers/redis-server.ts";
 
 // `node scripts/system-packages.ts redis-server chromium` checks for test dependencies that npm can't install. Redis is

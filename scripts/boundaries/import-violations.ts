@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { findImports } from "./imports.ts";
-import { MODULES } from "./modules.ts";
+import { findImports } from "./find-imports.ts";
+import { MODULES } from "./module-layers.ts";
 
 // All paths are relative to `packages/`.
 

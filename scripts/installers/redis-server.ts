@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { installFromConda } from "./conda.ts";
-import { unpackFromDebian } from "./debian.ts";
+import { installFromConda } from "./redis-from-conda.ts";
+import { unpackFromDebian } from "./redis-from-debian.ts";
 
 const NODE_MODULES = fileURLToPath(new URL("../../node_modules", import.meta.url));
 

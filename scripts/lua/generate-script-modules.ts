@@ -3,9 +3,9 @@ import { existsSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
-import { createLinker } from "./link.ts";
-import { camelCase, joinParts, type Piece } from "./pieces.ts";
-import { FOLDERS, listScripts, type ReadFile, readFile, SDK } from "./sources.ts";
+import { createLinker } from "./linker.ts";
+import { camelCase, joinParts, type Piece } from "./shared-source-fragments.ts";
+import { FOLDERS, listScripts, type ReadFile, readFile, SDK } from "./source-files.ts";
 
 const HEADER = "// Generated from ../lua/**/*.lua before each build and test run. Do not edit.\n";
 

@@ -1,6 +1,6 @@
 import { type LuaToken, parse, type Statement } from "./parse.ts";
 import { type Reference, shortName } from "./resolve-names.ts";
-import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
+import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./source-files.ts";
 
 // Redis has no `require`, and it redefines a script's functions on every run. The linker therefore includes only the
 // definitions that a script uses. Each one goes just before the first statement that needs it, so a script that returns

@@ -1,6 +1,6 @@
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
-import { createLinker } from "./link.ts";
-import { FOLDERS, listScripts, readFile } from "./sources.ts";
+import { createLinker } from "./linker.ts";
+import { FOLDERS, listScripts, readFile } from "./source-files.ts";
 
 const KEY_LOCKING_LINES = countLines(KEY_LOCKING);
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { watch } from "chokidar";
-import { writeScripts } from "./generate.ts";
-import { FOLDERS, SDK } from "./sources.ts";
+import { writeScripts } from "./generate-script-modules.ts";
+import { FOLDERS, SDK } from "./source-files.ts";
 
 export function watchScripts(): void {
   const [lockScriptsFile = ""] = writeScripts();

@@ -1,4 +1,4 @@
-import type { Part } from "./link.ts";
+import type { Part } from "./linker.ts";
 
 /** A fragment of script source. Named pieces come from modules and are shared. */
 export interface Piece {

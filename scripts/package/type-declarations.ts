@@ -7,7 +7,6 @@ import { fileURLToPath } from "node:url";
 import { type Plugin, rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { declarationMaps } from "./declaration-maps.ts";
-import { deprecatedExports, markDeprecated } from "./deprecated.ts";
 import {
   distPathOf,
   ENTRIES,
@@ -17,6 +16,7 @@ import {
   sourcesOf,
   workspaceExports,
 } from "./entries.ts";
+import { deprecatedExports, markDeprecated } from "./restore-deprecated-tags.ts";
 
 /**
  * This entry point's types are bundled separately. If they shared chunks with other entry points, those would require

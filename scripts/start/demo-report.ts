@@ -1,5 +1,5 @@
 import { styleText } from "node:util";
-import type { Grant, Result } from "./demo.ts";
+import type { Grant, Result } from "./contention-demo.ts";
 
 // `styleText` omits colors if the output isn't a terminal or NO_COLOR is set.
 

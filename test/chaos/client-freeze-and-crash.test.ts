@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { createGuard, type Locks } from "../../packages/sdk/core/index.ts";
-import { startClientProcess } from "./support/client-process.ts";
 import { startChaosFixture } from "./support/fixture.ts";
+import { startClientProcess } from "./support/start-client-process.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const WAIT_MS = 60_000;

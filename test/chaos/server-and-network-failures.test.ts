@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
-import { HoldRecorder, startLoad } from "./support/load.ts";
+import { HoldRecorder, startLoad } from "./support/lock-load-generator.ts";
 
 type Strike = (scene: ChaosFixture) => unknown;
 

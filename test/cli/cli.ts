@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, expect, vi } from "vitest";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
-import { bundleApp } from "../support/bundle.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));

@@ -13,7 +13,7 @@ import type { Check } from "../../packages/cli/doctor/checks-and-findings.ts";
 import { type DoctorDatabase, restDatabase } from "../../packages/cli/doctor/database-client.ts";
 import { runChecks } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
+import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/lua-script-rewriter.ts";
 
 onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */

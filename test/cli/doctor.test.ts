@@ -14,7 +14,7 @@ import {
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
 import { startTcpProxy } from "../support/tcp-proxy.ts";
 import { setupCli } from "./cli.ts";
 

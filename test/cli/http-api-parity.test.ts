@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { KEY, type RunningService, startService } from "../client/service.ts";
+import { KEY, type RunningService, startService } from "../client/start-lock-service.ts";
 import { setupCli } from "./cli.ts";
 
 // CLI output must match the API, whether the CLI queries the service or the database.

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
-import { KEY, REDIS_TOKEN, type RunningService, startService } from "../client/service.ts";
+import { KEY, REDIS_TOKEN, type RunningService, startService } from "../client/start-lock-service.ts";
 import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 // Tests `inspect` and `break` on `once` keys and idempotent requests, directly and through the lock service.

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { onRealEngine } from "../support/fixture.ts";
 import { setupCli } from "./cli.ts";
 

@@ -9,8 +9,8 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { clearBeforeRetry } from "../support/clear-before-retry.ts";
 import { TOKEN } from "../support/fixture.ts";
+import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
 import { type CliProcess, setupCli } from "./cli.ts";
 
 // Tests `holdfast serve`, which runs the lock service and dashboard on Node.

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { KEY, type RunningService, startService } from "../client/service.ts";
+import { KEY, type RunningService, startService } from "../client/start-lock-service.ts";
 import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 // Tests the CLI against the lock service, using HOLDFAST_URL and HOLDFAST_API_KEY.

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../packages/service/protocol/index.ts";
-import { KEY, startService } from "./service.ts";
+import { KEY, startService } from "./start-lock-service.ts";
 
 test.each(["close", "releaseAll"] as const)(
   "%s() doesn't release a lease that was handed over with toJSON()",

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { UseLockStore } from "../../packages/sdk/client/react/use-lock-store.ts";
 import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./tokens.ts";
+import { ISSUER, signToken } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests what a page shows during and after a service outage.
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { isHeldBy, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { UseLockStore } from "../../packages/sdk/client/react/use-lock-store.ts";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./tokens.ts";
+import { ISSUER, signToken } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 const AT_ONCE = { timeout: 10_000, interval: 20 };
 

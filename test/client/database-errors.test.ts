@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { CreatedKey } from "../../packages/service/protocol/index.ts";
-import { KEY, type RunningService, startService } from "./service.ts";
+import { KEY, type RunningService, startService } from "./start-lock-service.ts";
 
 const REFUSALS = [
   { error: "ERR max requests limit exceeded. Limit: 500000, Usage: 500000", reason: "quota" },

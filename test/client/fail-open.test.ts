@@ -7,10 +7,10 @@ import {
   outcomeOf,
   QUOTA_ERROR,
   RATE_LIMITED_ERRORS,
-} from "../core/fail-open/support.ts";
-import { serve } from "../support/serve.ts";
-import { waitPastHourBoundary } from "../support/stall-tolerance.ts";
-import { KEY, startService } from "./service.ts";
+} from "../core/fail-open/helpers.ts";
+import { serve } from "../support/http-server.ts";
+import { waitPastHourBoundary } from "../support/timing-tolerance.ts";
+import { KEY, startService } from "./start-lock-service.ts";
 
 captureWarnings();
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { KEY, type RunningService, startService } from "./service.ts";
+import { KEY, type RunningService, startService } from "./start-lock-service.ts";
 
 // A lease from the service must last its full TTL on the server without further requests.
 

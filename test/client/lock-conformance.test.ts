@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type ContractClients, createEnqueue } from "../../packages/dev/testing/contract/client-fixtures.ts";
 import { locksContract } from "../../packages/dev/testing/contract/store-contract.ts";
 import type { LocksOptions, Store } from "../../packages/sdk/core/index.ts";
-import { type RunningService, startService } from "./service.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Runs the store conformance tests through the lock service. The store's `run` is the client's `fetch`, so dropped
 // connections and duplicate requests affect the client.

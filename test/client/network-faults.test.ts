@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
-import { KEY, type RunningService, startService } from "./service.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
+import { KEY, type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests the client under network and service failures.
 

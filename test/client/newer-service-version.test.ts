@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createCronOver } from "../../packages/sdk/cron/index.ts";
-import { type RunningService, startService } from "./service.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Servers upgrade first, so clients must handle responses from newer versions.
 

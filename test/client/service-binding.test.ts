@@ -3,9 +3,9 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { writePageModules } from "../docs/page-modules.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { writePageModules } from "../docs/write-snippet-modules.ts";
+import { bundleApp } from "../support/bundle-app.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
 // Runs the client guide's Worker in workerd, bound to the lock service's Worker.

@@ -4,8 +4,8 @@ import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type Client, type ClientOptions, createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
-import { onAttemptFailure } from "../support/attempts.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
+import { onAttemptFailure } from "../support/retry-isolation.ts";
 
 export const REDIS_TOKEN = "redis-token";
 export const KEY = "operator-key-for-tests";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests the `holdfast_names` claim. Someone else holds each of these locks.
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./tokens.ts";
+import { ISSUER, signToken } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests a user creating or gaining access to a document that their page's token doesn't list.
 

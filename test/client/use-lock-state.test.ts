@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { UseLockStore } from "../../packages/sdk/client/react/use-lock-store.ts";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./tokens.ts";
+import { ISSUER, signToken } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests the state behind `useLock` with slow or duplicate requests. test/client/browser covers the hook itself.
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { isHeldBy } from "../../packages/sdk/client/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
-import { KEY, type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./sign-jwt.ts";
+import { KEY, type RunningService, startService } from "./start-lock-service.ts";
 
 // Tests user identities and token permissions. Neither needs history, so it's disabled.
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type Client, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
-import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenPermissions } from "./tokens.ts";
+import { ISSUER, signToken, type TokenPermissions } from "./sign-jwt.ts";
+import { type RunningService, startService } from "./start-lock-service.ts";
 
 /** Shorter than the service's 15 s polling interval. */
 const AT_ONCE = { timeout: 10_000, interval: 20 };

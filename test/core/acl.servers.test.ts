@@ -11,7 +11,7 @@ import {
 } from "../../packages/sdk/core/index.ts";
 import { isFirst } from "../../packages/sdk/first/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 // Tests a token with exactly the permissions in docs/guides/stores.md, applied to the gateway's Redis user.

@@ -3,7 +3,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { createLocks, HoldfastError, type Store, systemClock } from "../../packages/sdk/core/index.ts";
-import { startVirtualTime } from "../support/virtual-time/time.ts";
+import { startVirtualTime } from "../support/virtual-time/fake-timers.ts";
 
 /**
  * Runs timers in the `AsyncLocalStorage` context that set them, as real platforms do. Virtual time would otherwise use

@@ -8,9 +8,9 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
-import { namedLockCalls } from "../properties/calls.ts";
+import { namedLockCalls } from "../properties/client-call-fixtures.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { restOptions } from "./waiting/support.ts";
+import { restOptions } from "./waiting/helpers.ts";
 
 onEveryEngine("locks.close()", (f) => {
   const inspect = (name: string) => f.client().locks.inspect(name);

@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import { createEmitter } from "../../packages/sdk/core/events.ts";
 import { type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { matchesLock } from "../support/keys.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
+import { matchesLock } from "../support/redis-request-keys.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
 
 const PATIENCE = { timeout: 10_000, interval: 10 };
 

@@ -10,8 +10,8 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { keysOf } from "../support/keys.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
+import { keysOf } from "../support/redis-request-keys.ts";
 
 const QUICK = { minDelayMs: 5, maxDelayMs: 20 };
 

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
 import { beforeAll, expect, it, vi } from "vitest";
 import type * as core from "../../packages/sdk/core/index.ts";
-import { bundleApp } from "../support/bundle.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 let code: string;

@@ -15,9 +15,9 @@ import {
   createOnce,
   type JobStatus,
 } from "../../packages/sdk/cron/index.ts";
-import { onAttemptFailure } from "../support/attempts.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
+import { onAttemptFailure } from "../support/retry-isolation.ts";
 
 /** Creates a client with its own connection to the gateway, like a separate process. */
 export function cronClient(fixture: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { CronRunOptions } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { cronClient, startRun, throwing } from "./client.ts";
+import { cronClient, startRun, throwing } from "./client-helpers.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 

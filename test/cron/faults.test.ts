@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { gate } from "../support/event-order.ts";
 import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
-import { cronClient, isBeginRequest, isFinishRequest, startRun, throwing } from "./client.ts";
+import { cronClient, isBeginRequest, isFinishRequest, startRun, throwing } from "./client-helpers.ts";
 
 const occurrence = "2026-11-21T02:00:00Z";
 

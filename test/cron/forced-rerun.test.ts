@@ -5,7 +5,7 @@ import { reopenTask } from "../../packages/sdk/cron/index.ts";
 import { taskKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { cronClient, isFinishRequest, startRun, throwing } from "./client.ts";
+import { cronClient, isFinishRequest, startRun, throwing } from "./client-helpers.ts";
 
 onEveryEngine("rerunning a cron occurrence", (f) => {
   const newTask = () => ({ job: f.name(), occurrence: "a" });

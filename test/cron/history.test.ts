@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { avoidHourBoundary, distantHour } from "../support/stall-tolerance.ts";
-import { allJobs, cronClient, startRun, throwing } from "./client.ts";
+import { avoidHourBoundary, distantHour } from "../support/timing-tolerance.ts";
+import { allJobs, cronClient, startRun, throwing } from "./client-helpers.ts";
 
 const DAY_MS = 86_400_000;
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { cronClient } from "./client.ts";
+import { cronClient } from "./client-helpers.ts";
 
 onEveryEngine("an interval job with lockAtLeastForMs and no schedule", (f) => {
   it.each([45_000, 5 * HOUR_MS])("runs once per %i ms interval when two processes trigger it", async (ms) => {

@@ -1,8 +1,8 @@
 import { expect, inject, it } from "vitest";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
-import { cronClient, startRun } from "./client.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
+import { cronClient, startRun } from "./client-helpers.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { avoidHourBoundary } from "../support/stall-tolerance.ts";
-import { allJobs, cronClient } from "./client.ts";
+import { avoidHourBoundary } from "../support/timing-tolerance.ts";
+import { allJobs, cronClient } from "./client-helpers.ts";
 
 const HOUR_MS = 3_600_000;
 const NEWER = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { Clock } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { cronClient, startRun } from "./client.ts";
+import { cronClient, startRun } from "./client-helpers.ts";
 
 /** Node's timers count from the start of the event loop iteration, so they can fire early. */
 const earlyTimers: Clock = {

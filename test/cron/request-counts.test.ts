@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Cron } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { cronClient } from "./client.ts";
+import { cronClient } from "./client-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const RUNS_PER_TRIM = 15;

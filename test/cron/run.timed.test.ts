@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
-import { cronClient, startRun, throwing } from "./client.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
+import { cronClient, startRun, throwing } from "./client-helpers.ts";
 
 const NIGHT = "2026-11-21T02:00:00Z";
 const ID = "2026-11-21T02:00:00.000Z";

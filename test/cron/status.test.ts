@@ -9,8 +9,8 @@ import {
   type RunRecord,
 } from "../../packages/sdk/cron/index.ts";
 import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { avoidHourBoundary } from "../support/stall-tolerance.ts";
-import { cronClient, startRun, throwing } from "./client.ts";
+import { avoidHourBoundary } from "../support/timing-tolerance.ts";
+import { cronClient, startRun, throwing } from "./client-helpers.ts";
 
 const HOUR_MS = 3_600_000;
 const HOURLY = "0 * * * *";

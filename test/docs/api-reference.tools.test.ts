@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import { type PublicName, readPublicApi } from "./public-api.ts";
+import { type PublicName, readPublicApi } from "./read-public-api.ts";
 
 // The reference is generated from JSDoc, so a name without a comment is missing from the manual.
 

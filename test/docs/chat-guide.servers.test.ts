@@ -5,13 +5,13 @@ import { getRequestListener } from "@hono/node-server";
 import { jsonSchema, simulateReadableStream, type UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { bundleApp } from "../support/bundle.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { type RunningServer, serve } from "../support/serve.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { type RunningServer, serve } from "../support/http-server.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 import { chatApp } from "./chat-app.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the chat guide's module verbatim, with the real AI SDK, over HTTP.
 

@@ -2,7 +2,7 @@ import { simulateReadableStream, type UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Checks what the chat guide's module saves, under virtual time. chat-guide.servers.test.ts runs it over HTTP.
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the polling samples from the Cloudflare and Vercel cron guides with a fake clock.
 

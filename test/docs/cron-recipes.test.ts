@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
-import { sleepUntil } from "../cron/schedule/time.ts";
+import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the cron guides' samples for multiple tasks, private functions, and fallback schedules with a fake clock.
 

@@ -2,10 +2,10 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sourcesAt } from "./fault-injection/sources.ts";
-import { writePageModules } from "./page-modules.ts";
+import { sourcesAt } from "./fault-injection/code-samples.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
-// The samples in the double-click guide. http/adapters/fetch-recipe.test.ts also runs the script in a browser.
+// The samples in the double-click guide. http/adapters/double-click-recipe.test.ts also runs the script in a browser.
 
 const { write } = writePageModules([]);
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { describe, expect, it, vi } from "vitest";
-import { blocksOf } from "./markdown.ts";
+import { blocksOf } from "./markdown-code-blocks.ts";
 import { createProject, startWranglerDev, WAIT_OPTIONS } from "./wrangler-project.ts";
 
 // Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.tools.test.ts checks its types.

@@ -4,8 +4,8 @@ import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sourcesAt } from "./fault-injection/sources.ts";
-import { writePageModules } from "./page-modules.ts";
+import { sourcesAt } from "./fault-injection/code-samples.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the idempotency guide's routes verbatim under virtual time.
 

@@ -7,9 +7,9 @@ import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route-handl
 import { checkOptions } from "../../packages/sdk/http/idempotency-options.ts";
 import { parseOnce } from "../../packages/sdk/once/options.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { paragraphsOf } from "../../tools/reference/comments.ts";
-import { type DefaultValue, readDefaults } from "../../tools/reference/defaults.ts";
-import { outline } from "../../tools/reference/outline.ts";
+import { paragraphsOf } from "../../tools/reference/jsdoc-to-markdown.ts";
+import { type DefaultValue, readDefaults } from "../../tools/reference/option-defaults.ts";
+import { outline } from "../../tools/reference/page-outline.ts";
 
 // Compares documented defaults with the defaults in the code.
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { blocksOf, examplesOf } from "./markdown.ts";
+import { blocksOf, examplesOf } from "./markdown-code-blocks.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const CODE = /^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm;

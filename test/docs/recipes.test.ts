@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the guides' modules verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
 

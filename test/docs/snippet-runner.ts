@@ -5,8 +5,8 @@ import { afterAll, beforeAll } from "vitest";
 import { startLocalServer } from "../../packages/dev/gateway/engine/start-local-server.ts";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { userEnvironment } from "../support/install-package.ts";
-import { startWorker } from "../support/worker.ts";
-import type { Block } from "./markdown.ts";
+import { startWorker } from "../support/start-built-worker.ts";
+import type { Block } from "./markdown-code-blocks.ts";
 
 const TOKEN = "local-token";
 const TIMEOUT_MS = 30_000;

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedPath, installPackage } from "../support/install-package.ts";
-import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
+import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown-code-blocks.ts";
 import { snippetFileName, useSnippetRunner } from "./snippet-runner.ts";
 import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sourcesAt } from "./fault-injection/sources.ts";
+import { sourcesAt } from "./fault-injection/code-samples.ts";
 
 // Runs the stores guide's TCP samples with mock clients, because virtual time doesn't wait for sockets.
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { blocksOf } from "./markdown.ts";
-import { writePageModules } from "./page-modules.ts";
+import { blocksOf } from "./markdown-code-blocks.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // People copy examples from multiple pages into one app, so these run together, verbatim.
 

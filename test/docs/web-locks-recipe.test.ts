@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sourcesAt } from "./fault-injection/sources.ts";
-import { writePageModules } from "./page-modules.ts";
+import { sourcesAt } from "./fault-injection/code-samples.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 const { write } = writePageModules([]);
 

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./page-modules.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the Workflows recipe's minutes-long scenarios under virtual time. worker-recipes.test.ts runs the recipe in
 // workerd.

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll } from "vitest";
-import { blocksOf } from "./markdown.ts";
+import { blocksOf } from "./markdown-code-blocks.ts";
 
 /**
  * Writes the modules marked `<!-- app: … -->` to a per-test-file folder where they can import Holdfast.

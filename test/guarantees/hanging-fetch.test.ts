@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
-import { type Client, calls, createTestClient } from "../properties/calls.ts";
+import { type Client, calls, createTestClient } from "../properties/client-call-fixtures.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const TTL_MS = 30_000;

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { HoldfastError } from "../../packages/sdk/core/index.ts";
-import { namedLockCalls } from "../properties/calls.ts";
+import { namedLockCalls } from "../properties/client-call-fixtures.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { keysOf } from "../support/keys.ts";
+import { keysOf } from "../support/redis-request-keys.ts";
 
 /** Data that another application may have stored under the same key. */
 const foreign: Record<string, (key: string) => string[]> = {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Locks } from "../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { recordExpiresAt, recordKey } from "../support/server-state.ts";
+import { recordExpiresAt, recordKey } from "../support/redis-server-state.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { createHeldLock, readState } from "../core/waiting/support.ts";
+import { createHeldLock, readState } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordExpiresAt } from "../support/server-state.ts";
+import { recordExpiresAt } from "../support/redis-server-state.ts";
 
 const FREE = { held: false };
 

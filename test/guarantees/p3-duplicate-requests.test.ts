@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
-import { eventually, lastRequest, readState } from "../core/waiting/support.ts";
+import { eventually, lastRequest, readState } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordExpiresAt } from "../support/server-state.ts";
+import { recordExpiresAt } from "../support/redis-server-state.ts";
 
 const FREE = { held: false };
 

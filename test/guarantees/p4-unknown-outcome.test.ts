@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
-import { eventually, readState, scriptRequests } from "../core/waiting/support.ts";
+import { eventually, readState, scriptRequests } from "../core/waiting/helpers.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
-import { matchesLock } from "../support/keys.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
+import { matchesLock } from "../support/redis-request-keys.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
 
 /** Long enough that a lock can't expire during a test, so a free lock was released. */
 const TTL_MS = 60_000;

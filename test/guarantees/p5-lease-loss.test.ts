@@ -3,7 +3,7 @@ import { manualClock } from "../../packages/dev/testing/index.ts";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordKey } from "../support/server-state.ts";
+import { recordKey } from "../support/redis-server-state.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, WAIT_OPTIONS } from "../core/waiting/support.ts";
+import { eventually, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
 
 const TTL_MS = 600 + STALL_MS;
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { enqueue, eventually, readState } from "../core/waiting/support.ts";
+import { enqueue, eventually, readState } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordKey } from "../support/server-state.ts";
+import { recordKey } from "../support/redis-server-state.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -2,9 +2,9 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/support.ts";
+import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stall-tolerance.ts";
+import { STALL_MS } from "../support/timing-tolerance.ts";
 
 const TTL_MS = 3000;
 /** How long a lock's record outlives its lease, so retries get the original response. */

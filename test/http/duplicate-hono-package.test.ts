@@ -6,7 +6,7 @@ import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { lockService, type RequestEvent } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, OPERATOR_REQUEST_INIT } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn } from "./app.ts";
+import { headersForAnn } from "./payment-app.ts";
 
 /** A second copy of the same Hono version. The CommonJS build has its own classes and symbols. */
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };

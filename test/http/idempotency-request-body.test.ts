@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn, serveApp } from "./app.ts";
+import { headersForAnn, serveApp } from "./payment-app.ts";
 
 /** Middleware that always runs the handler. */
 const guard = idempotency({

@@ -14,7 +14,7 @@ import {
   headersForAnn,
   type RequestSpec,
   summarizeError,
-} from "./app.ts";
+} from "./payment-app.ts";
 
 const SHORT = { ttlMs: 800, waitMs: 0 };
 const isEval = (commands: readonly (readonly string[])[]) => /^EVAL/i.test(commands[0]?.[0] ?? "");

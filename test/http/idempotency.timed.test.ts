@@ -6,10 +6,16 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { throwing } from "../cron/client.ts";
+import { throwing } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { type AppOptions, busyApp, createPaymentApp, type RequestSpec, summarizeError } from "./app.ts";
+import {
+  type AppOptions,
+  busyApp,
+  createPaymentApp,
+  type RequestSpec,
+  summarizeError,
+} from "./payment-app.ts";
 
 onEveryEngine("Hono's idempotency() middleware", (fixture) => {
   it("runs the handler once, and replays its status, body, and headers except Set-Cookie", async () => {

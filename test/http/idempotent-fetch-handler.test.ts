@@ -7,7 +7,7 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn, summarizeError } from "./app.ts";
+import { headersForAnn, summarizeError } from "./payment-app.ts";
 
 // Tests behavior specific to the fetch handler wrapper. See adapters/ for cases common to all wrappers.
 

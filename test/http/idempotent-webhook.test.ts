@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { summarizeError } from "./app.ts";
+import { summarizeError } from "./payment-app.ts";
 
 // With the options a webhook needs, the key is the only check before the handler runs.
 

@@ -5,7 +5,7 @@ import { createLocks, type Lease, LockLostError, restStore } from "../../package
 import { type LockRouteOptions, lockRoute, type RouteLocks } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { serveApp, summarizeError } from "./app.ts";
+import { serveApp, summarizeError } from "./payment-app.ts";
 
 onRealEngine("lockRoute", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });

@@ -12,7 +12,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { type AppOptions, createPaymentApp, headersForAnn, summarizeError } from "./app.ts";
+import { type AppOptions, createPaymentApp, headersForAnn, summarizeError } from "./payment-app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;
 

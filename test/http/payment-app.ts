@@ -10,7 +10,7 @@ import {
 } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
-import { type RunningServer, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/http-server.ts";
 
 type RouteHandler = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;
 

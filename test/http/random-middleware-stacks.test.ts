@@ -9,7 +9,7 @@ import { expect, inject, it } from "vitest";
 import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn } from "./app.ts";
+import { headersForAnn } from "./payment-app.ts";
 
 // Generates random apps, sends each one the same request repeatedly, and counts what the handler does.
 

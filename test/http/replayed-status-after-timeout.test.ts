@@ -5,7 +5,7 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn } from "./app.ts";
+import { headersForAnn } from "./payment-app.ts";
 
 // `c.status()` persists for the whole request, so a timeout's status can leak into the handler's response.
 

@@ -8,7 +8,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn } from "./app.ts";
+import { headersForAnn } from "./payment-app.ts";
 
 // Tests handlers that finish after the client has received a 504.
 

@@ -4,7 +4,7 @@ import { cors } from "hono/cors";
 import { requestId } from "hono/request-id";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { createPaymentApp } from "./app.ts";
+import { createPaymentApp } from "./payment-app.ts";
 
 onEveryEngine("a response replayed by idempotency()", (fixture) => {
   it("has the handler's stored headers, plus fresh headers from earlier middleware", async () => {

@@ -4,7 +4,7 @@ import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { currentVersion, storeOf } from "../support/mixed-versions.ts";
-import { headersForAnn, summarizeError } from "./app.ts";
+import { headersForAnn, summarizeError } from "./payment-app.ts";
 
 onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
   const newOnce = () => createOnce({ store: storeOf(currentVersion, fixture) });

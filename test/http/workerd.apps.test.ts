@@ -2,12 +2,12 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { bundleApp } from "../support/bundle.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { serve } from "../support/serve.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { serve } from "../support/http-server.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
-import { headersForAnn } from "./app.ts";
+import { headersForAnn } from "./payment-app.ts";
 
 describe("the Hono middleware in workerd", () => {
   const stack = new AsyncDisposableStack();
@@ -21,7 +21,7 @@ describe("the Hono middleware in workerd", () => {
   const hanging: (() => void)[] = [];
 
   beforeAll(async () => {
-    code = await bundleApp(fileURLToPath(new URL("worker.ts", import.meta.url)));
+    code = await bundleApp(fileURLToPath(new URL("hono-worker-app.ts", import.meta.url)));
     gateway = await startGateway({ port: 0, tokens: TOKEN });
     stack.defer(() => gateway.close());
     const effects = await serve((request, response) => {

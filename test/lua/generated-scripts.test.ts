@@ -6,9 +6,9 @@ import * as ofCron from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import * as ofFirst from "../../packages/sdk/first/commands/scripts.generated.ts";
 import * as ofOnce from "../../packages/sdk/once/commands/scripts.generated.ts";
 import * as ofRuns from "../../packages/sdk/runs/commands/scripts.generated.ts";
-import { generate } from "../../scripts/lua/generate.ts";
-import { locate } from "../../scripts/lua/locate.ts";
-import { readFile } from "../../scripts/lua/sources.ts";
+import { generate } from "../../scripts/lua/generate-script-modules.ts";
+import { locate } from "../../scripts/lua/locate-error-line.ts";
+import { readFile } from "../../scripts/lua/source-files.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron, ofFirst].flatMap((file) => Object.values(file));

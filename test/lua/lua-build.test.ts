@@ -6,9 +6,9 @@ import {
 } from "../../packages/dev/testing/simulation/in-process-valkey.ts";
 import { extendScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
 import { KEY_LOCKING } from "../../packages/sdk/core/store/store.ts";
-import { createLinker } from "../../scripts/lua/link.ts";
-import { describeErrorLine } from "../../scripts/lua/locate.ts";
-import { pathOfModule, readFile } from "../../scripts/lua/sources.ts";
+import { createLinker } from "../../scripts/lua/linker.ts";
+import { describeErrorLine } from "../../scripts/lua/locate-error-line.ts";
+import { pathOfModule, readFile } from "../../scripts/lua/source-files.ts";
 
 const MODULE = "jobs.job-list";
 

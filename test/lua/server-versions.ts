@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findCondaInstaller, installFromConda } from "../../scripts/installers/conda.ts";
+import { findCondaInstaller, installFromConda } from "../../scripts/installers/redis-from-conda.ts";
 import { serverInstallDir } from "../../scripts/installers/redis-server.ts";
 
 // `npm test -- versions servers` runs the Lua script tests on other server versions, from the oldest supported to the
@@ -19,7 +19,7 @@ const TESTS = [
   "test/core/commands",
   "test/once/once.test.ts",
   "test/core/fenced-writes/guard.timed.test.ts",
-  "test/core/latch/opening.test.ts",
+  "test/core/latch/count-down.test.ts",
   "test/core/kinds/kind-mismatch.test.ts",
   "test/core/kinds/semaphore.test.ts",
   "test/stores/store-contract.timed.test.ts",

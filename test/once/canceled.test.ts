@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { OnceRun } from "../../packages/sdk/cron/index.ts";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 

@@ -1,7 +1,7 @@
 import { expect, inject, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce, type OnceRun } from "../../packages/sdk/cron/index.ts";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 

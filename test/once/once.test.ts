@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions, OnceRun } from "../../packages/sdk/cron/index.ts";
-import { cronClient, throwing } from "../cron/client.ts";
+import { cronClient, throwing } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 

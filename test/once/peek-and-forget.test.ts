@@ -3,8 +3,8 @@ import { createLocks } from "../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.ts";
 import { createOnce, createOnceOver } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { throwing } from "../cron/client.ts";
-import { inBothRequestModes } from "./clients.ts";
+import { throwing } from "../cron/client-helpers.ts";
+import { inBothRequestModes } from "./client-helpers.ts";
 
 inBothRequestModes("the stored state of a once() key", (connect, f) => {
   it("is reported by peek() as free, failed, running, or remembered", async () => {

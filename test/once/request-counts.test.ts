@@ -2,7 +2,7 @@ import { expect, inject, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/cron/index.ts";
 import { onceChannel } from "../../packages/sdk/runs/commands/redis-key-names.ts";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, onRealEngine, TOKEN } from "../support/fixture.ts";
 

@@ -3,7 +3,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/script-rewriter.ts";
+import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/lua-script-rewriter.ts";
 
 onEveryEngine("once() and cron jobs on a server with a nonstandard redis.pcall error format", (f) => {
   describe.each(LUA_ERROR_EXPRESSIONS)("with errors returned as %s", (form) => {

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ENTRIES } from "../../scripts/package/entries.ts";
-import { writePageModules } from "../docs/page-modules.ts";
+import { writePageModules } from "../docs/write-snippet-modules.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 // Runs the guide's server in a series of processes, stopping each with a real SIGTERM.

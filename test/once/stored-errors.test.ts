@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 // Tests how jobs and `once` store errors. See `format-error.test.ts` for the rule.

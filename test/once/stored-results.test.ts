@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions } from "../../packages/sdk/cron/index.ts";
-import { cronClient } from "../cron/client.ts";
+import { cronClient } from "../cron/client-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const DAY_MS = 86_400_000;

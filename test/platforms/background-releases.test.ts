@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
-import { bundleApp } from "../support/bundle.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { bundleApp } from "../support/bundle-app.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
 it("in a Worker, a lock call doesn't hang after background releases finish out of order", async () => {

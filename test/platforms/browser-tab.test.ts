@@ -4,8 +4,8 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
-import type { RunningServer } from "../support/serve.ts";
-import { startWorker } from "../support/worker.ts";
+import type { RunningServer } from "../support/http-server.ts";
+import { startWorker } from "../support/start-built-worker.ts";
 import { examplePath, JWT_SETTINGS, startSite } from "./example-harness.ts";
 
 // Runs the built examples/browser-tab in Chromium, with the lock service in workerd.

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { realRedis, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { serve } from "../support/serve.ts";
-import { startWorker } from "../support/worker.ts";
+import { serve } from "../support/http-server.ts";
+import { startWorker } from "../support/start-built-worker.ts";
 import {
   type App,
   examplePath,

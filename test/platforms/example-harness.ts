@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { SignJWT } from "jose";
 import { vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { type RunningServer, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/http-server.ts";
 
 export interface SiteOptions {
   readonly folder: string;

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { writePageModules } from "../docs/page-modules.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { writePageModules } from "../docs/write-snippet-modules.ts";
+import { bundleApp } from "../support/bundle-app.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { examplePath } from "./example-harness.ts";
 

@@ -3,11 +3,11 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/index.ts";
-import { KEY, type RunningService, startService } from "../client/service.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { clearBeforeRetry } from "../support/clear-before-retry.ts";
+import { KEY, type RunningService, startService } from "../client/start-lock-service.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 
 /** Half the poll interval of a waiter that gets no notifications. */

@@ -4,10 +4,10 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { Caller } from "../docs/fault-injection/callers.ts";
 import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-recipe.ts";
-import { mockEnvironment } from "../docs/fault-injection/platforms.ts";
-import { Shutdown } from "../docs/fault-injection/shutdown.ts";
+import { mockEnvironment } from "../docs/fault-injection/platform-mocks.ts";
+import { Caller } from "../docs/fault-injection/simulated-callers.ts";
+import { Shutdown } from "../docs/fault-injection/simulated-shutdown.ts";
 import { gate } from "../support/event-order.ts";
 import { examplePath } from "./example-harness.ts";
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Caller } from "../docs/fault-injection/callers.ts";
 import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-recipe.ts";
-import { mockEnvironment } from "../docs/fault-injection/platforms.ts";
-import { Shutdown } from "../docs/fault-injection/shutdown.ts";
-import { RECIPES, type RecipeSpec } from "../docs/fault-injection/table.ts";
+import { mockEnvironment } from "../docs/fault-injection/platform-mocks.ts";
+import { RECIPES, type RecipeSpec } from "../docs/fault-injection/recipe-specs.ts";
+import { Caller } from "../docs/fault-injection/simulated-callers.ts";
+import { Shutdown } from "../docs/fault-injection/simulated-shutdown.ts";
 
 // The platform samples must validate an ID before using it in a lock name or a key.
 

@@ -6,7 +6,7 @@ import { expect, it, type TestContext, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { realRedis, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
 import { startApp } from "./example-harness.ts";
 
 // Sends a real signal to each unedited server example during a payment.

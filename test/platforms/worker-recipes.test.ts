@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { writePageModules } from "../docs/page-modules.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { serve } from "../support/serve.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { writePageModules } from "../docs/write-snippet-modules.ts";
+import { bundleApp } from "../support/bundle-app.ts";
+import { serve } from "../support/http-server.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
 // Runs the guides' Worker modules verbatim, using workerd's own queues and Workflows.

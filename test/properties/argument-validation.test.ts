@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { anything, names } from "./arbitraries.ts";
-import { leaseJson } from "./calls.ts";
-import { integer, type Limit } from "./limits.ts";
-import { callResult, type UnauthorizedClient, unauthorizedClient } from "./methods.ts";
+import { leaseJson } from "./client-call-fixtures.ts";
+import { callResult, type UnauthorizedClient, unauthorizedClient } from "./method-specs.ts";
+import { integer, type Limit } from "./option-limits.ts";
 
 const bad = (value: unknown) => value as never;
 const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;

@@ -12,8 +12,8 @@ import {
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { parseRetryPolicy } from "../../packages/sdk/core/store/index.ts";
 import { anything, namespaces, SECRET } from "./arbitraries.ts";
-import * as limits from "./limits.ts";
-import { isMaxHoldValid } from "./methods.ts";
+import { isMaxHoldValid } from "./method-specs.ts";
+import * as limits from "./option-limits.ts";
 
 /** Returns whether a constructor accepts its options. Throws on any error other than invalid-argument. */
 function accepts(make: () => unknown): boolean {

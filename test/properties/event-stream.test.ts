@@ -10,8 +10,8 @@ import {
   splitBytes,
   splitPositions,
   streamOf,
-} from "./check-results.ts";
-import { recordingClock } from "./clocks.ts";
+} from "./outcome-helpers.ts";
+import { recordingClock } from "./recording-clock.ts";
 
 describe("server-sent event streams", () => {
   const CHANNEL = "holdfast:wake:abc";

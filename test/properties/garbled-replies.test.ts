@@ -3,9 +3,9 @@ import { describe, expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, type Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { createTestClient, TTL_MS } from "./calls.ts";
-import { expectDocumentedError, settleWithClock } from "./check-results.ts";
-import { recordingClock } from "./clocks.ts";
+import { createTestClient, TTL_MS } from "./client-call-fixtures.ts";
+import { expectDocumentedError, settleWithClock } from "./outcome-helpers.ts";
+import { recordingClock } from "./recording-clock.ts";
 
 describe("P1 implausible server replies", () => {
   it("remainingMs() stays below both the granted and the requested TTL, for any numbers in the reply", async () => {

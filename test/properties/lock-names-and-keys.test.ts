@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { buildLockKeys, parseLockName } from "../../packages/sdk/core/lock-names-and-keys.ts";
 import { anything, names, namespaces, strings } from "./arbitraries.ts";
-import { namedLockCalls } from "./calls.ts";
+import { namedLockCalls } from "./client-call-fixtures.ts";
 
 /** The keys and arguments of the scripts that a client sent. */
 interface Sent {

@@ -5,9 +5,9 @@ import { type FaultyFetch, faultyFetch, manualClock } from "../../packages/dev/t
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { HoldfastError, type Locks } from "../../packages/sdk/core/index.ts";
 import { SECRET } from "./arbitraries.ts";
-import { type Client, createTestClient } from "./calls.ts";
-import { captureOutcome, errorText } from "./check-results.ts";
-import * as limits from "./limits.ts";
+import { type Client, createTestClient } from "./client-call-fixtures.ts";
+import * as limits from "./option-limits.ts";
+import { captureOutcome, errorText } from "./outcome-helpers.ts";
 
 export type Options = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OPTIONS } from "../../packages/sdk/core/lease/acquire-options.ts";
-import * as limits from "./limits.ts";
 import {
   type CallResult,
   callResult,
@@ -11,7 +10,8 @@ import {
   type MethodSpec,
   type Options,
   unauthorizedClient,
-} from "./methods.ts";
+} from "./method-specs.ts";
+import * as limits from "./option-limits.ts";
 
 function fitsAsDefaults(defaults: unknown): boolean {
   return (

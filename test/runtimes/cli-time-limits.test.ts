@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { bundleApp } from "../support/bundle.ts";
+import { bundleApp } from "../support/bundle-app.ts";
 import { npmNodeFile } from "./npm-node.ts";
 
 // Node 20 garbage-collects an `AbortSignal.timeout` that only `AbortSignal.any` references. Node 24, which runs the tests,

@@ -8,7 +8,7 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { gate } from "../support/event-order.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
 import { SERVERS } from "./servers.ts";
 
 // Each runtime's `fetch` decodes a different set of encodings. Either way, the client must be able to read the body.

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { gate } from "../support/event-order.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { serve } from "../support/serve.ts";
+import { serve } from "../support/http-server.ts";
 import { SERVERS } from "./servers.ts";
 
 // `app.request()` bypasses the network, so it hides how a real server treats a timeout response.

@@ -3,7 +3,7 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { redisServerPath, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { isCi } from "../../packages/dev/testing/node/redis-test-engines.ts";
-import { startWorker } from "../support/worker.ts";
+import { startWorker } from "../support/start-built-worker.ts";
 import { buildApp } from "./app.ts";
 import {
   bun,

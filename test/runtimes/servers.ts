@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { bundleApp } from "../support/bundle.ts";
-import { deployedCompatibility } from "../support/worker.ts";
+import { bundleApp } from "../support/bundle-app.ts";
+import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { bunFile, denoFile } from "./matrix.ts";
 

@@ -7,7 +7,7 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, sendAndWait } from "../../packages/service/server/test-service.ts";
-import { clearBeforeRetry } from "../support/clear-before-retry.ts";
+import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
 
 // Tests a token with exactly the permissions in docs/guides/service/README.md. On the real engine, the gateway uses a
 // matching ACL user.

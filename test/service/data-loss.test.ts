@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type Client, isHeldBy } from "../../packages/sdk/client/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
-import { KEY, type RunningService, startService } from "../client/service.ts";
-import { ISSUER, signToken } from "../client/tokens.ts";
+import { ISSUER, signToken } from "../client/sign-jwt.ts";
+import { KEY, type RunningService, startService } from "../client/start-lock-service.ts";
 
 // Tests losing the database's contents while the service keeps running.
 

@@ -5,7 +5,7 @@ import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, send, testService } from "../../packages/service/server/test-service.ts";
-import { clearBeforeRetry } from "../support/clear-before-retry.ts";
+import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
 
 // Sends random requests to every API route. Each response must match the OpenAPI spec.
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { ISSUER, signToken } from "../client/tokens.ts";
+import { ISSUER, signToken } from "../client/sign-jwt.ts";
 
 const OPERATOR_KEY = "operator-key-for-tests";
 

@@ -9,7 +9,7 @@ import {
   type TestRequest,
   testService,
 } from "../../packages/service/server/test-service.ts";
-import { type RunningServer, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/http-server.ts";
 
 const SECRET = "a secret that is thirty-two bytes or longer";
 const ISSUER = "https://login.example/";

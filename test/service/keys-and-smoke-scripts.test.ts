@@ -5,7 +5,7 @@ import type { Hono } from "hono";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, send, testService } from "../../packages/service/server/test-service.ts";
-import { type RunningServer, serve } from "../support/serve.ts";
+import { type RunningServer, serve } from "../support/http-server.ts";
 
 // Tests the operator scripts: `scripts/keys.ts` (which runs `holdfast keys`) and `scripts/smoke.ts`.
 

@@ -10,7 +10,7 @@ import {
   send,
   WAIT_OPTIONS,
 } from "../../packages/service/server/test-service.ts";
-import { describeQuorum } from "../core/quorum/support/nodes.ts";
+import { describeQuorum } from "../core/quorum/support/quorum-fixture.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 // Tests the lock service with locks on three nodes and everything else in a separate database.

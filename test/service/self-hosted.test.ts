@@ -15,8 +15,8 @@ import {
   sendAndWait,
   WAIT_OPTIONS,
 } from "../../packages/service/server/test-service.ts";
-import { serve } from "../support/serve.ts";
-import { useMockRestServer } from "../support/srh.ts";
+import { serve } from "../support/http-server.ts";
+import { useMockRestServer } from "../support/mock-serverless-redis-http.ts";
 
 // Tests the lock service on a self-hosted REST server, which has no event streams.
 

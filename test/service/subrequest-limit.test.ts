@@ -4,8 +4,8 @@ import { startServer } from "../../packages/cli/serve/lock-service-server.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { OPERATOR_KEY, testService } from "../../packages/service/server/test-service.ts";
-import { serve } from "../support/serve.ts";
-import { startWorker } from "../support/worker.ts";
+import { serve } from "../support/http-server.ts";
+import { startWorker } from "../support/start-built-worker.ts";
 
 // A Worker on the free plan can send 50 subrequests. Local workerd doesn't enforce this, so the gateway counts them.
 

@@ -1,6 +1,6 @@
 import type { Browser } from "puppeteer-core";
 import { chromiumPath, firefoxPath, webKitDriverPath, xvfbPath } from "../../scripts/system-packages.ts";
-import { startFirefox, startRealChromium } from "./real-browsers.ts";
+import { startFirefox, startRealChromium } from "./puppeteer-browsers.ts";
 import { startWebKit } from "./webkit.ts";
 
 /** Tab operations that every browser supports. */

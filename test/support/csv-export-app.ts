@@ -2,7 +2,7 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { type Locks, lockedResponse } from "../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
-import { type RunningServer, serve } from "./serve.ts";
+import { type RunningServer, serve } from "./http-server.ts";
 
 /** One chunk per row, which is the worst case for anything that handles each chunk. */
 function exportRows(rowCount: number): Response {

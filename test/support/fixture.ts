@@ -11,8 +11,8 @@ import {
   restStore,
   systemClock,
 } from "../../packages/sdk/core/index.ts";
-import { onAttemptFailure } from "./attempts.ts";
-import { type LockGateway, startVirtualGateway } from "./virtual-time/gateway.ts";
+import { onAttemptFailure } from "./retry-isolation.ts";
+import { type LockGateway, startVirtualGateway } from "./virtual-time/socketless-gateway.ts";
 
 declare module "vitest" {
   interface ProvidedContext {

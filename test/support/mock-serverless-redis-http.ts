@@ -3,7 +3,7 @@ import { json } from "node:stream/consumers";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, beforeEach } from "vitest";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { serve } from "./serve.ts";
+import { serve } from "./http-server.ts";
 
 // Imitates serverless-redis-http (SRH), the self-hosted REST server that Upstash recommends for local development.
 // Unlike the gateway, it has no event streams, spreads commands over a pool of connections, and reports its own

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { TestProject } from "vitest/node";
-import { writeScripts } from "../../scripts/lua/generate.ts";
+import { writeScripts } from "../../scripts/lua/generate-script-modules.ts";
 
 declare module "vitest" {
   interface ProvidedContext {

@@ -2,13 +2,13 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a large share of their group's running time. */
 const SLOW_FILES = [
-  "test/client/browser/page-renewal.test.ts",
+  "test/client/browser/lease-renewal.test.ts",
   "test/core/waiting/crashed-holder-and-waiters.test.ts",
   "test/docs/snippets.tools.test.ts",
   "test/package/install/install-methods.test.ts",
-  "test/package/install/workspace.test.ts",
+  "test/package/install/contributor-workspace.test.ts",
   "test/service/dashboard/dashboard.test.ts",
-  "test/stores/memory/differential/long.simulation.test.ts",
+  "test/stores/memory/differential/many-seeds.simulation.test.ts",
   "tools/simulation/mutants/mutants.test.ts",
 ];
 

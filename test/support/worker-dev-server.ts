@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { expect, vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { userEnvironment } from "./install-package.ts";
-import { isListening } from "./processes.ts";
+import { isListening } from "./list-processes.ts";
 
 interface WorkerDevOptions {
   readonly port: number;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type Client, runContentionDemo } from "../../scripts/start/demo.ts";
-import { findProblems } from "../../scripts/start/report.ts";
+import { type Client, runContentionDemo } from "../../scripts/start/contention-demo.ts";
+import { findProblems } from "../../scripts/start/demo-report.ts";
 
 const meter = {
   read: async () => ({ requests: 12, commands: 12, billedCommands: 60, bytesIn: 0, bytesOut: 0 }),

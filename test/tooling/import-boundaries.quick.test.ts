@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findViolations } from "../../scripts/boundaries/violations.ts";
+import { findViolations } from "../../scripts/boundaries/import-violations.ts";
 
 const ONCE = "sdk/once/run-or-replay.ts";
 

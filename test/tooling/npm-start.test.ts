@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { npmNodeFile } from "../runtimes/npm-node.ts";
-import { descendants, isListening } from "../support/processes.ts";
+import { descendants, isListening } from "../support/list-processes.ts";
 import { envWithNode, freshClone, startRun } from "./start-run.ts";
 
 const LIMIT_MS = 120_000;

@@ -6,7 +6,7 @@ import { dirname, join, matchesGlob } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { descendants, isListening, type ProcessInfo, runningProcesses } from "../support/processes.ts";
+import { descendants, isListening, type ProcessInfo, runningProcesses } from "../support/list-processes.ts";
 
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 const EXIT_WAIT_OPTIONS = { timeout: 15_000, interval: 50 };

@@ -2,10 +2,10 @@ import { expect, it, vi } from "vitest";
 import { type FaultyFetch, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/support.ts";
+import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { type Gate, gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { hold, isFree, queryModes, requestLock } from "./requests.ts";
+import { hold, isFree, queryModes, requestLock } from "./request-helpers.ts";
 
 // A manager's calls must take effect in order, even though concurrent requests can be reordered. These tests delay one
 // request long enough for the next to overtake it.

@@ -6,9 +6,9 @@ import {
   type Lock as FencedLock,
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/support.ts";
+import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { hold, isFree, queryModes, requestLock } from "./requests.ts";
+import { hold, isFree, queryModes, requestLock } from "./request-helpers.ts";
 
 // Cases that can't occur in a single browser: holders on other machines that crash, disconnect, or have their lock
 // stolen.

@@ -3,9 +3,9 @@ import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/support.ts";
+import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { queryModes } from "./requests.ts";
+import { queryModes } from "./request-helpers.ts";
 
 // Runs random call sequences over a network that delays, duplicates, and drops messages. The manager must match the
 // specification's algorithms on every call.

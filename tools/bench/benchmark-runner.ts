@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
-import type { Network } from "./network.ts";
-import type { Peer, PeerClient } from "./peers/peer.ts";
+import type { Peer, PeerClient } from "./peers/lock-library-interface.ts";
+import type { Network } from "./start-simulated-network.ts";
 
 export interface Bench {
   readonly network: Network;

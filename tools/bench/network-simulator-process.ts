@@ -1,5 +1,5 @@
 import { startGateway } from "../../packages/dev/gateway/index.ts";
-import { serve } from "../../test/support/child-rpc.ts";
+import { serve } from "../../test/support/child-process-rpc.ts";
 import { startTcpProxy } from "../../test/support/tcp-proxy.ts";
 
 // Simulates the network between the clients and the engine. It runs in a separate process to avoid slowing the clients'

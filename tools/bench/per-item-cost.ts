@@ -3,8 +3,8 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { createLocks, type Lease, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { type Bench, beginMeasurement, measureMs, newName } from "./bench.ts";
-import type { Network } from "./network.ts";
+import { type Bench, beginMeasurement, measureMs, newName } from "./benchmark-runner.ts";
+import type { Network } from "./start-simulated-network.ts";
 
 /**
  * Measures the per-item cost at small and large item counts. It should stay constant.

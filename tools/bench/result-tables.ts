@@ -1,5 +1,5 @@
 import { markdownTable } from "../support/markdown.ts";
-import type { Row } from "./bench.ts";
+import type { Row } from "./benchmark-runner.ts";
 
 /** Each scenario as a Markdown table, with a row per library and a column per metric. */
 export function formatTables(

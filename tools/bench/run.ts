@@ -3,14 +3,14 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
-import { describeConditions } from "../support/conditions.ts";
 import { withResults } from "../support/markdown.ts";
-import { type Bench, createMeasurements, type Row } from "./bench.ts";
-import { objectCountTable } from "./durable-object/counts.ts";
+import { describeConditions } from "../support/measurement-environment.ts";
+import { DEFAULT_PARTS, PARTS } from "./benchmark-list.ts";
+import { type Bench, createMeasurements, type Row } from "./benchmark-runner.ts";
+import { objectCountTable } from "./durable-object/request-counts.ts";
 import { roundTripTables } from "./edge/round-trips.ts";
-import { type EngineName, startNetwork } from "./network.ts";
-import { DEFAULT_PARTS, PARTS } from "./plan.ts";
-import { formatTables, tablesWithSpread } from "./table.ts";
+import { formatTables, tablesWithSpread } from "./result-tables.ts";
+import { type EngineName, startNetwork } from "./start-simulated-network.ts";
 
 // `npm run bench` compares lock libraries and writes bench/results.json.
 

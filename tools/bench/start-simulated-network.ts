@@ -1,6 +1,6 @@
 import { type RedisServer, startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-rpc.ts";
-import type { NetworkCalls } from "./network-host.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-process-rpc.ts";
+import type { NetworkCalls } from "./network-simulator-process.ts";
 
 export type EngineName = "redis-server" | "embedded";
 
@@ -20,9 +20,13 @@ export async function startNetwork(engine: EngineName): Promise<Network> {
   await using stack = new AsyncDisposableStack();
   const redis = engine === "redis-server" ? stack.use(await startRedisServer()) : undefined;
   const { call } = stack.use(
-    await startRemoteProcess<NetworkCalls>(new URL("./network-host.ts", import.meta.url), "the gateway", {
-      args: redis ? [redis.url] : [],
-    }),
+    await startRemoteProcess<NetworkCalls>(
+      new URL("./network-simulator-process.ts", import.meta.url),
+      "the gateway",
+      {
+        args: redis ? [redis.url] : [],
+      },
+    ),
   );
   const addresses = await call("addresses");
   const owned = stack.move();

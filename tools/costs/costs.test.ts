@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it, test } from "vitest";
-import { newMarker, newName } from "../bench/bench.ts";
-import { type Network, startNetwork } from "../bench/network.ts";
-import { redlock, upstashLock } from "../bench/peers/libraries.ts";
-import { holdfast } from "../bench/peers/peer.ts";
+import { newMarker, newName } from "../bench/benchmark-runner.ts";
+import { holdfast } from "../bench/peers/lock-library-interface.ts";
+import { redlock, upstashLock } from "../bench/peers/third-party-locks.ts";
+import { type Network, startNetwork } from "../bench/start-simulated-network.ts";
 import { type Cost, measureCosts } from "./costs.ts";
-import { measureMonthlyCosts } from "./measure-monthly.ts";
+import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;

@@ -3,9 +3,9 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { markdownTable } from "../support/markdown.ts";
-import { measureMonthlyCosts } from "./measure-monthly.ts";
+import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 import type { MonthlyCost } from "./monthly-cost.ts";
-import { upstashPrice } from "./prices.ts";
+import { upstashPrice } from "./provider-prices.ts";
 
 // `npm run costs` prints the tables for docs/guides/service/costs.md.
 

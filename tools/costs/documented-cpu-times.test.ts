@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readPage } from "./check-docs.ts";
+import { readPage } from "./check-documented-figures.ts";
 
 // Timings depend on the machine, so the user docs are checked against the recorded benchmark.
 

@@ -5,7 +5,7 @@ import { getPollDelay } from "../../packages/service/dashboard/site/state/poll-i
 import { lockService } from "../../packages/service/server/index.ts";
 
 import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
-import { measureWatching } from "./watch-cost.ts";
+import { measureWatching } from "./watch-locks-cost.ts";
 
 interface Scenario {
   /** The label in docs/guides/service/costs.md. */

@@ -1,6 +1,8 @@
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type CountingClock, countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { serve } from "../../test/support/child-rpc.ts";
+import { serve } from "../../test/support/child-process-rpc.ts";
+import { HTTP_CYCLES, httpErrorCode } from "./http-lock-cycles.ts";
+import { type Quantiles, Timings } from "./latency-comparison.ts";
 import {
   type Cycle,
   type CycleStats,
@@ -8,12 +10,10 @@ import {
   createLockNames,
   increment,
   pickRandom,
-} from "./cycles.ts";
-import { type Hold, HoldRecorder } from "./exclusion.ts";
-import { HTTP_CYCLES, httpErrorCode } from "./http-cycles.ts";
+} from "./lock-cycle-runner.ts";
+import { type Hold, HoldRecorder } from "./mutual-exclusion-check.ts";
 import { type ProcessMemory, readProcessMemory } from "./process-memory.ts";
-import { SDK_CYCLES, sdkErrorCode } from "./sdk-cycles.ts";
-import { type Quantiles, Timings } from "./timings.ts";
+import { SDK_CYCLES, sdkErrorCode } from "./sdk-lock-cycles.ts";
 
 // Runs many clients in one process: either SDK clients, each with its own store, or HTTP API clients.
 

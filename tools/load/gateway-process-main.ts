@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Fault, startGateway } from "../../packages/dev/gateway/index.ts";
-import { serve } from "../../test/support/child-rpc.ts";
-import { pickRandom, randomIntBelow } from "./cycles.ts";
+import { serve } from "../../test/support/child-process-rpc.ts";
+import { pickRandom, randomIntBelow } from "./lock-cycle-runner.ts";
 import { readProcessMemory } from "./process-memory.ts";
 
 // Runs the gateway in a separate process so its memory can be measured in isolation.

@@ -2,10 +2,10 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { createLockNames } from "./cycles.ts";
-import { findViolations, type Hold, HoldRecorder } from "./exclusion.ts";
-import { acquire, simulateWork } from "./http-cycles.ts";
-import { TOKEN } from "./processes.ts";
+import { acquire, simulateWork } from "./http-lock-cycles.ts";
+import { createLockNames } from "./lock-cycle-runner.ts";
+import { findViolations, type Hold, HoldRecorder } from "./mutual-exclusion-check.ts";
+import { TOKEN } from "./start-processes.ts";
 
 it("the load test's HTTP client stops work before the next holder starts, even if the database responds late", async () => {
   const gateway = await startGateway({ port: 0, tokens: TOKEN, faults: true });

@@ -7,8 +7,8 @@ import {
   pickRandom,
   randomBetween,
   randomTimeoutSignal,
-} from "./cycles.ts";
-import { EXCLUSIVE, type HoldRecorder, sharedNow } from "./exclusion.ts";
+} from "./lock-cycle-runner.ts";
+import { EXCLUSIVE, type HoldRecorder, sharedNow } from "./mutual-exclusion-check.ts";
 
 export interface HttpActor extends LockNames {
   readonly url: string;

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { measureMs, quantile } from "../bench/bench.ts";
+import { measureMs, quantile } from "../bench/benchmark-runner.ts";
 
 /** Durations in milliseconds, by kind. */
 export class Timings {

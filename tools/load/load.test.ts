@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
-import { descendants } from "../../test/support/processes.ts";
+import { descendants } from "../../test/support/list-processes.ts";
 import { runLoadTest } from "./load.ts";
 import { readOptions } from "./options.ts";
-import { TOKEN } from "./processes.ts";
 import { formatReport } from "./report.ts";
+import { TOKEN } from "./start-processes.ts";
 
 it("the load test runs SDK and HTTP clients with injected faults, and reports a key whose TTL is too long", async () => {
   const args = "--soak --minutes 0.1 --clients 20 --rate 40 --faults 0.1 --no-drain";

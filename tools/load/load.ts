@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { describeConditions } from "../support/conditions.ts";
-import { findViolations, type Hold, sharedNow } from "./exclusion.ts";
+import { describeConditions } from "../support/measurement-environment.ts";
+import { compareWithBaseline } from "./latency-comparison.ts";
 import { memoryTrends } from "./memory-trends.ts";
+import { type Sample, takeSample, total } from "./metrics-sample.ts";
+import { findViolations, type Hold, sharedNow } from "./mutual-exclusion-check.ts";
 import type { LoadOptions } from "./options.ts";
-import { findProblems, stopAndWaitForIdle } from "./problems.ts";
-import { type Processes, startProcesses, TOKEN } from "./processes.ts";
-import { type Sample, takeSample, total } from "./sample.ts";
-import { compareWithBaseline } from "./timings.ts";
+import { findProblems, stopAndWaitForIdle } from "./pass-fail-checks.ts";
+import { type Processes, startProcesses, TOKEN } from "./start-processes.ts";
 
 export type LoadReport = Awaited<ReturnType<typeof runLoadTest>>;
 

@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { heapUsage } from "../support/inspector.ts";
-import type { ClientsStats } from "./clients-host.ts";
-import { increment } from "./cycles.ts";
-import type { EngineStats } from "./gateway-host.ts";
+import { heapUsage } from "../support/v8-inspector.ts";
+import type { ClientsStats } from "./clients-process-main.ts";
+import type { EngineStats } from "./gateway-process-main.ts";
+import { increment } from "./lock-cycle-runner.ts";
 import type { ProcessMemory } from "./process-memory.ts";
-import type { Processes } from "./processes.ts";
+import type { Processes } from "./start-processes.ts";
 
 /** A process's memory usage in bytes. Only this tool's processes report `ProcessMemory`. */
 export interface ProcessStats extends Partial<ProcessMemory> {

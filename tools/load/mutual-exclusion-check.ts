@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkHistory, type HistoryEvent } from "../../packages/dev/testing/history/index.ts";
 import type { Leadership, Lease } from "../../packages/sdk/core/index.ts";
-import { randomBetween } from "./cycles.ts";
+import { randomBetween } from "./lock-cycle-runner.ts";
 
 /** A period in which a holder relied on its lease. Timestamps come from {@link sharedNow}. */
 export interface Hold {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { findViolations, type Hold } from "./exclusion.ts";
 import { fitTrend, MB, type MemoryTrend, memoryTrends, WARM_UP_MINUTES } from "./memory-trends.ts";
-import { type Findings, findProblems } from "./problems.ts";
-import type { Sample } from "./sample.ts";
+import type { Sample } from "./metrics-sample.ts";
+import { findViolations, type Hold } from "./mutual-exclusion-check.ts";
+import { type Findings, findProblems } from "./pass-fail-checks.ts";
 
 const clean: Findings = {
   trends: [],

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Activity, ClientsStats } from "./clients-host.ts";
+import type { Activity, ClientsStats } from "./clients-process-main.ts";
 import { formatMegabytes, MB, type MemoryTrend } from "./memory-trends.ts";
-import type { Processes } from "./processes.ts";
+import type { Processes } from "./start-processes.ts";
 
 /** The measurements that determine whether a run passes. */
 export interface Findings {

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
-import { createShutdownSignal } from "../../scripts/start/report.ts";
+import { createShutdownSignal } from "../../scripts/start/demo-report.ts";
 import { withResults } from "../support/markdown.ts";
 import { runLoadTest } from "./load.ts";
 import { type LoadOptions, readOptions, USAGE } from "./options.ts";

@@ -8,8 +8,8 @@ import {
   randomBetween,
   randomIntBelow,
   randomTimeoutSignal,
-} from "./cycles.ts";
-import { EXCLUSIVE, type HoldRecorder } from "./exclusion.ts";
+} from "./lock-cycle-runner.ts";
+import { EXCLUSIVE, type HoldRecorder } from "./mutual-exclusion-check.ts";
 
 export interface Actor extends LockNames {
   readonly locks: Locks;

@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-rpc.ts";
-import { descendants } from "../../test/support/processes.ts";
-import { deployedCompatibility } from "../../test/support/worker.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../test/support/child-process-rpc.ts";
+import { descendants } from "../../test/support/list-processes.ts";
+import { deployedCompatibility } from "../../test/support/start-built-worker.ts";
 import { startWorkerd } from "../../test/support/workerd.ts";
-import { getInspectorUrl } from "../support/inspector.ts";
-import type { ClientsCalls, ClientsOptions } from "./clients-host.ts";
-import type { GatewayCalls } from "./gateway-host.ts";
+import { getInspectorUrl } from "../support/v8-inspector.ts";
+import type { ClientsCalls, ClientsOptions } from "./clients-process-main.ts";
+import type { GatewayCalls } from "./gateway-process-main.ts";
 import type { LoadOptions } from "./options.ts";
 
 export const TOKEN = "load-token-0123456789abcdef";
@@ -23,9 +23,13 @@ export async function startProcesses(
   const { clients, history, rate, redisServer, sdk } = options;
   const redis = redisServer ? stack.use(await startRedisServer()) : undefined;
   const gateway = stack.use(
-    await startRemoteProcess<GatewayCalls>(new URL("./gateway-host.ts", import.meta.url), "the gateway", {
-      args: [TOKEN, ...(redis ? [redis.url] : [])],
-    }),
+    await startRemoteProcess<GatewayCalls>(
+      new URL("./gateway-process-main.ts", import.meta.url),
+      "the gateway",
+      {
+        args: [TOKEN, ...(redis ? [redis.url] : [])],
+      },
+    ),
   );
   const gatewayUrl = await gateway.call("url");
   signal.throwIfAborted();
@@ -47,7 +51,7 @@ export async function startProcesses(
       url: via === "sdk" ? gatewayUrl : service.url,
       token: TOKEN,
     };
-    const file = new URL("./clients-host.ts", import.meta.url);
+    const file = new URL("./clients-process-main.ts", import.meta.url);
     const args = [JSON.stringify(clientsOptions)];
     hosts.set(via, stack.use(await startRemoteProcess<ClientsCalls>(file, `the process ${via}`, { args })));
   }

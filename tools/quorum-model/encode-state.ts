@@ -1,5 +1,5 @@
 import { fencesOf } from "./invariants.ts";
-import { ENDED, NONE, type State } from "./state.ts";
+import { ENDED, NONE, type State } from "./protocol-state.ts";
 
 const NODE_PERMUTATIONS = [
   [0, 1, 2],

@@ -1,6 +1,6 @@
-import type { Rules } from "./configurations.ts";
-import { HOLDING, isActive, type Node, type State, tryOf, wasGranted } from "./state.ts";
-import type { Transition } from "./transition.ts";
+import { HOLDING, isActive, type Node, type State, tryOf, wasGranted } from "./protocol-state.ts";
+import type { Rules } from "./search-configurations.ts";
+import type { Transition } from "./state-transition.ts";
 
 // The protocol's invariants. Only granting, voting, and choosing a token can violate them.
 

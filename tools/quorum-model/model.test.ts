@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { CONFIGURATIONS, MUTANTS, NODE_COUNT, PROTOCOL } from "./configurations.ts";
-import { encode } from "./encode.ts";
-import { formatTrace, search } from "./search.ts";
-import { cloneState, initialState, type State } from "./state.ts";
-import { visitSuccessors } from "./successors.ts";
+import { encode } from "./encode-state.ts";
+import { cloneState, initialState, type State } from "./protocol-state.ts";
+import { CONFIGURATIONS, MUTANTS, NODE_COUNT, PROTOCOL } from "./search-configurations.ts";
+import { formatTrace, search } from "./state-space-search.ts";
+import { visitSuccessors } from "./successor-states.ts";
 
 // The larger configurations run with `npm run model`.
 const QUICK = CONFIGURATIONS.filter(({ size }) => size === "quick");

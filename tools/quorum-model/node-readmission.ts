@@ -1,4 +1,3 @@
-import { NODE_COUNT, type Rules } from "./configurations.ts";
 import {
   BARRED,
   COLLECTING_VOTES,
@@ -16,8 +15,9 @@ import {
   VOTING,
   WAIT_FINISHED,
   WRITING_BACK,
-} from "./state.ts";
-import type { Visit } from "./transition.ts";
+} from "./protocol-state.ts";
+import { NODE_COUNT, type Rules } from "./search-configurations.ts";
+import type { Visit } from "./state-transition.ts";
 
 // Models a node from data loss to readmission. `finishWait` contains the only timing assumption.
 

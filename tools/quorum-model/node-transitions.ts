@@ -1,4 +1,3 @@
-import type { Rules } from "./configurations.ts";
 import { fencesAbove, fencesOf, minProposal, newestProposal } from "./invariants.ts";
 import {
   COLLECTING_VOTES,
@@ -14,8 +13,9 @@ import {
   VOTING,
   WITHDRAWN,
   WRITING_BACK,
-} from "./state.ts";
-import type { Visit } from "./transition.ts";
+} from "./protocol-state.ts";
+import type { Rules } from "./search-configurations.ts";
+import type { Visit } from "./state-transition.ts";
 
 // Node steps: handling requests and expiring votes.
 

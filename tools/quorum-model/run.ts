@@ -1,5 +1,5 @@
-import { CONFIGURATIONS, MUTANTS } from "./configurations.ts";
-import { formatTrace, search } from "./search.ts";
+import { CONFIGURATIONS, MUTANTS } from "./search-configurations.ts";
+import { formatTrace, search } from "./state-space-search.ts";
 
 // `npm run model` explores every reachable state of the quorum protocol on three nodes and shows the violation that
 // each rule prevents. `--quick` skips the large configurations, `--long` adds the largest (which take minutes), and

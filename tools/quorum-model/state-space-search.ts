@@ -1,9 +1,9 @@
-import type { Rules } from "./configurations.ts";
-import { encode } from "./encode.ts";
+import { encode } from "./encode-state.ts";
 import { findViolation, type Invariant } from "./invariants.ts";
-import { ENDED, initialState, type State, tryOf, wasGranted } from "./state.ts";
-import { visitSuccessors } from "./successors.ts";
-import type { Transition } from "./transition.ts";
+import { ENDED, initialState, type State, tryOf, wasGranted } from "./protocol-state.ts";
+import type { Rules } from "./search-configurations.ts";
+import type { Transition } from "./state-transition.ts";
+import { visitSuccessors } from "./successor-states.ts";
 
 export interface Step {
   transition: Transition;

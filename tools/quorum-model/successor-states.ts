@@ -1,4 +1,3 @@
-import { NODE_COUNT, type Rules } from "./configurations.ts";
 import { proposalAboveAll } from "./invariants.ts";
 import { visitReadmissionSteps } from "./node-readmission.ts";
 import {
@@ -24,8 +23,9 @@ import {
   WITHDRAWN,
   WRITING_BACK,
   wasGranted,
-} from "./state.ts";
-import type { Visit } from "./transition.ts";
+} from "./protocol-state.ts";
+import { NODE_COUNT, type Rules } from "./search-configurations.ts";
+import type { Visit } from "./state-transition.ts";
 
 // Messages can be delayed, duplicated, or lost, so the state doesn't store them. A message is deliverable once its
 // sender's phase implies it was sent. Whether a response arrives is decided when the node sends it. A stopped, paused,

@@ -1,5 +1,5 @@
 import ts from "typescript-api";
-import { checker, sourcePathOf } from "./sources.ts";
+import { checker, sourcePathOf } from "./package-exports.ts";
 
 /** Returns the declarations' JSDoc as Markdown paragraphs, with `{@link}` tags unresolved. */
 export function paragraphsOf(nodes: readonly ts.Node[]): string[] {

@@ -1,5 +1,5 @@
 import ts from "typescript-api";
-import { checker, program, resolveAlias, sourcePathOf } from "./sources.ts";
+import { checker, program, resolveAlias, sourcePathOf } from "./package-exports.ts";
 
 // Finds option defaults by static analysis.
 

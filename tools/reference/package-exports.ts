@@ -1,7 +1,7 @@
 import { join, posix, relative, sep } from "node:path";
 import ts from "typescript-api";
-import { deprecatedExports } from "../../scripts/package/deprecated.ts";
 import { ENTRIES, PACKAGES } from "../../scripts/package/entries.ts";
+import { deprecatedExports } from "../../scripts/package/restore-deprecated-tags.ts";
 
 export const ROOT = join(import.meta.dirname, "../..");
 

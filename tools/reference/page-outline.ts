@@ -1,5 +1,4 @@
 import ts from "typescript-api";
-import { referencedTypes } from "./code.ts";
 import {
   checker,
   declarationsOf,
@@ -8,8 +7,9 @@ import {
   type Member,
   membersOf,
   sourcePathOf,
-} from "./sources.ts";
-import { SCHEMAS_PATH, SPLIT_ENTRIES, TOPICS, type Topic, topicOf } from "./topics.ts";
+} from "./package-exports.ts";
+import { SCHEMAS_PATH, SPLIT_ENTRIES, TOPICS, type Topic, topicOf } from "./page-topics.ts";
+import { referencedTypes } from "./print-declarations.ts";
 
 // Decides where each name is documented.
 

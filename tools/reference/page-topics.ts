@@ -99,6 +99,6 @@ export function topicOf(source: string): Topic {
   const [longest] = TOPICS.flatMap((topic) => topic.sources.map((path) => ({ topic, path })))
     .filter(({ path }) => source.startsWith(path))
     .sort((a, b) => b.path.length - a.path.length);
-  if (!longest) throw new Error(`Assign packages/${source} to a page in tools/reference/topics.ts.`);
+  if (!longest) throw new Error(`Assign packages/${source} to a page in tools/reference/page-topics.ts.`);
   return longest.topic;
 }

@@ -1,5 +1,5 @@
 import ts from "typescript-api";
-import { checker, resolveAlias } from "./sources.ts";
+import { checker, resolveAlias } from "./package-exports.ts";
 
 // Prints declarations as written, minus bodies, comments, and `readonly`.
 

@@ -1,10 +1,10 @@
 import ts from "typescript-api";
-import { printAlias, printConstant, printSignature, typeOf } from "./code.ts";
-import { paragraphsOf } from "./comments.ts";
-import { createLinks } from "./links.ts";
-import { isSchema, outline, type Section, signaturesOf, typesMentionedBy } from "./outline.ts";
-import { checker, EXPORTS, hasTag, type Member } from "./sources.ts";
-import { TOPICS, type Topic } from "./topics.ts";
+import { paragraphsOf } from "./jsdoc-to-markdown.ts";
+import { checker, EXPORTS, hasTag, type Member } from "./package-exports.ts";
+import { isSchema, outline, type Section, signaturesOf, typesMentionedBy } from "./page-outline.ts";
+import { TOPICS, type Topic } from "./page-topics.ts";
+import { printAlias, printConstant, printSignature, typeOf } from "./print-declarations.ts";
+import { createLinks } from "./section-links.ts";
 
 export const UPDATE_COMMAND = "npm run check:reference -- --update";
 const NOTICE = `<!-- Generated from the JSDoc. Change that, and run \`${UPDATE_COMMAND}\`. -->`;

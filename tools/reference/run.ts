@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv, exit } from "node:process";
-import { PAGES, UPDATE_COMMAND } from "./pages.ts";
-import { ROOT } from "./sources.ts";
+import { ROOT } from "./package-exports.ts";
+import { PAGES, UPDATE_COMMAND } from "./render-pages.ts";
 
 // `npm run check:reference` checks that the generated pages match the JSDoc. `--update` regenerates them.
 

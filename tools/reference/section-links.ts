@@ -1,5 +1,5 @@
-import type { Section } from "./outline.ts";
-import type { Topic } from "./topics.ts";
+import type { Section } from "./page-outline.ts";
+import type { Topic } from "./page-topics.ts";
 
 /** Returns the anchor that GitHub and the site generate for a heading. */
 function anchorOf(heading: string): string {

@@ -1,11 +1,11 @@
 import type { Invoked, Operation } from "../../packages/dev/testing/history/index.ts";
 import type { AcquireOptions, HoldfastError } from "../../packages/sdk/core/index.ts";
-import { handOver, restartClient } from "./adopt.ts";
-import { type Caller, sleep } from "./caller.ts";
 import { ABORT_REASON, classifyError } from "./classify-error.ts";
 import { type HoldContext, holdLease, release } from "./hold-lease.ts";
-import type { AcquireMethod, HeldLease, LockRequest } from "./primitives.ts";
+import { handOver, restartClient } from "./lease-handover.ts";
+import type { AcquireMethod, HeldLease, LockRequest } from "./lock-primitives.ts";
 import { generateOptions } from "./scenarios.ts";
+import { type Caller, sleep } from "./simulated-caller.ts";
 
 type Options = AcquireOptions & { readonly ttlMs: number };
 

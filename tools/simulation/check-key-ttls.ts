@@ -1,4 +1,4 @@
-import type { StoredLock } from "./stored-lock.ts";
+import type { StoredLock } from "./parse-stored-lock.ts";
 
 /** The PEXPIRETIME of each of a lock's keys. */
 export interface KeyExpirations {

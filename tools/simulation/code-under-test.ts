@@ -1,10 +1,10 @@
 import type * as core from "../../packages/sdk/core/index.ts";
 import type * as cron from "../../packages/sdk/cron/index.ts";
 import type { ClientContext, LockImplementation } from "./lock-implementation.ts";
-import { PRIMITIVES } from "./primitives.ts";
-import { watchServer } from "./server-states.ts";
-import { shardedStore } from "./shards.ts";
-import { createUpdates } from "./updates.ts";
+import { PRIMITIVES } from "./lock-primitives.ts";
+import { shardedStore } from "./sharded-store.ts";
+import { createUpdates } from "./update-workload.ts";
+import { watchServer } from "./watch-server-state.ts";
 
 /** The code under test: the real source or a mutant. */
 export type CodeUnderTest = Pick<

@@ -1,7 +1,7 @@
 import type { Operation } from "../../packages/dev/testing/history/index.ts";
-import { type Caller, sleep } from "./caller.ts";
 import { classifyError, ignoreFaultErrors } from "./classify-error.ts";
-import type { HeldLease, LockRequest } from "./primitives.ts";
+import type { HeldLease, LockRequest } from "./lock-primitives.ts";
+import { type Caller, sleep } from "./simulated-caller.ts";
 
 export interface HoldContext {
   readonly op: Operation;

@@ -1,7 +1,7 @@
 import type { LeaseJSON } from "../../packages/sdk/core/index.ts";
-import { type Caller, sleep } from "./caller.ts";
 import { ignoreFaultErrors } from "./classify-error.ts";
 import { convert, type HoldContext, release, weightOf } from "./hold-lease.ts";
+import { type Caller, sleep } from "./simulated-caller.ts";
 
 const MAX_DELIVERY_MS = 1000;
 

@@ -1,8 +1,8 @@
 import type { CheckOptions } from "../../packages/dev/testing/history/index.ts";
 import type { Random, SimulatedClient, Simulation } from "../../packages/dev/testing/simulation/index.ts";
 import type { AdoptOptions, Lease, LeaseJSON } from "../../packages/sdk/core/index.ts";
-import type { HeldLease, LockRequest, PrimitiveName } from "./primitives.ts";
-import type { ClientRecorder, Recorder } from "./recorder.ts";
+import type { ClientRecorder, Recorder } from "./history-recorder.ts";
+import type { HeldLease, LockRequest, PrimitiveName } from "./lock-primitives.ts";
 import type { CallerBehavior } from "./scenarios.ts";
 
 /** The lock implementation under test. */

@@ -130,7 +130,7 @@ function pickMethods({
   return { acquire, tryAcquire, request };
 }
 
-/** `updates.ts` turns `update` requests into `locks.update` and `locks.transaction` calls. */
+/** `update-workload.ts` turns `update` requests into `locks.update` and `locks.transaction` calls. */
 export const PRIMITIVES = { mutex, rw, semaphore, many, election, update } as const;
 export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];

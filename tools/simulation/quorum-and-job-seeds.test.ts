@@ -1,4 +1,4 @@
-import { describeSeeds } from "./seeds.ts";
+import { describeSeeds } from "./register-seed-tests.ts";
 
 describeSeeds(1, 10, "quorum", ["yes", "no", "barred", "silent", "refused"]);
 describeSeeds(1, 12, "cron");

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { dispatchSeed, REAL_CODE } from "./dispatch-seed.ts";
-import type { SimulationKind } from "./primitives.ts";
+import type { SimulationKind } from "./lock-primitives.ts";
 import { formatTimingViolation } from "./report.ts";
 import type { RunResult } from "./run-seed.ts";
-import { isSafetyViolation } from "./safety.ts";
+import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
+import { isSafetyViolation } from "./violation-severity.ts";
 
 /** Seeds per test. Small batches make failures easier to locate. */
 const BATCH_SIZE = 20;

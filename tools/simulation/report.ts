@@ -3,9 +3,9 @@ import {
   type HistoryEvent,
   type Violation,
 } from "../../packages/dev/testing/history/index.ts";
-import type { RunOutcome } from "./pool.ts";
 import type { RunResult } from "./run-seed.ts";
-import { isSafetyViolation, mostSevereViolations } from "./safety.ts";
+import { isSafetyViolation, mostSevereViolations } from "./violation-severity.ts";
+import type { RunOutcome } from "./worker-thread-pool.ts";
 
 export interface Totals {
   runs: number;

@@ -1,11 +1,11 @@
 import type { Violation } from "../../packages/dev/testing/history/index.ts";
 import type { Machine, Simulation, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
-import type { Caller, Process } from "./caller.ts";
+import { runWorkload } from "./caller-workload.ts";
+import type { Recorder } from "./history-recorder.ts";
 import type { LockImplementation } from "./lock-implementation.ts";
-import type { PrimitiveName } from "./primitives.ts";
-import type { Recorder } from "./recorder.ts";
+import type { PrimitiveName } from "./lock-primitives.ts";
 import type { Scenario } from "./scenarios.ts";
-import { runWorkload } from "./workload.ts";
+import type { Caller, Process } from "./simulated-caller.ts";
 
 export interface RunClientsOptions {
   readonly implementation: LockImplementation;

@@ -11,15 +11,15 @@ import {
   type InjectedFault,
   startSimulation,
 } from "../../packages/dev/testing/simulation/index.ts";
-import { runClients } from "./clients.ts";
 import { type CodeUnderTest, holdfast } from "./code-under-test.ts";
-import { toHistoryFault } from "./faults-in-history.ts";
+import { toHistoryFault } from "./fault-to-history-event.ts";
+import { createRecorder } from "./history-recorder.ts";
 import type { LockImplementation } from "./lock-implementation.ts";
-import { PRIMITIVE_NAMES, type SimulationKind } from "./primitives.ts";
-import { createRecorder } from "./recorder.ts";
+import { PRIMITIVE_NAMES, type SimulationKind } from "./lock-primitives.ts";
+import { runClients } from "./run-clients.ts";
 import { pickScenarioName, SCENARIOS, type Scenario, type ScenarioName } from "./scenarios.ts";
-import { shardOf } from "./shards.ts";
-import { isValueKey } from "./updates.ts";
+import { shardOf } from "./sharded-store.ts";
+import { isValueKey } from "./update-workload.ts";
 
 export interface RunOptions {
   readonly seed: number;

@@ -1,12 +1,12 @@
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
-import { dispatchSeed, REAL_CODE } from "./dispatch-seed.ts";
 import { simulateMutants } from "./mutants/simulate-mutants.ts";
 import { parseOptions, type SimulateOptions, USAGE } from "./options.ts";
-import { runAll } from "./pool.ts";
 import { addOutcome, formatFailure, formatSummary, formatTimingViolation, newTotals } from "./report.ts";
 import type { RunOptions } from "./run-seed.ts";
-import { isSafetyViolation, mostSevereViolations } from "./safety.ts";
-import { shrinkRun } from "./shrink.ts";
+import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
+import { shrinkRun } from "./shrink-failing-run.ts";
+import { isSafetyViolation, mostSevereViolations } from "./violation-severity.ts";
+import { runAll } from "./worker-thread-pool.ts";
 
 // `npm run simulate` runs the real SDK and scripts on real Valkey, with a simulated clock and network that depend only
 // on a seed.

@@ -1,8 +1,8 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { dispatchSeed, REAL_CODE } from "./dispatch-seed.ts";
 import { MUTANTS } from "./mutants/list/index.ts";
-import { loadMutant } from "./mutants/mutant.ts";
+import { loadMutant } from "./mutants/load-mutant.ts";
 import type { RunOptions } from "./run-seed.ts";
+import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
 
 const mutant = MUTANTS.find(({ name }) => name === workerData);
 const code = mutant ? await loadMutant(mutant) : REAL_CODE;

@@ -1,3 +1,3 @@
-import { describeSeeds } from "./seeds.ts";
+import { describeSeeds } from "./register-seed-tests.ts";
 
 describeSeeds(1, 40);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { FaultKind, InjectedFault } from "../../packages/dev/testing/simulation/index.ts";
 import type { RunOptions, RunResult } from "./run-seed.ts";
-import { shrinkRun } from "./shrink.ts";
+import { shrinkRun } from "./shrink-failing-run.ts";
 
 const KINDS: readonly FaultKind[] = ["delay", "lose-reply", "repeat"];
 const CLIENTS = ["a", "b"] as const;

@@ -1,6 +1,6 @@
 import type { Random, SimulatedClient, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
+import type { ClientRecorder } from "./history-recorder.ts";
 import type { Library } from "./lock-implementation.ts";
-import type { ClientRecorder } from "./recorder.ts";
 import type { CallerBehavior } from "./scenarios.ts";
 
 /** A client and the library instance its callers share. */

@@ -2,10 +2,10 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
-import { dispatchSeed, REAL_CODE } from "./dispatch-seed.ts";
-import { PRIMITIVE_NAMES } from "./primitives.ts";
+import { PRIMITIVE_NAMES } from "./lock-primitives.ts";
+import { formatViolations } from "./register-seed-tests.ts";
+import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
 import { SCENARIO_NAMES } from "./scenarios.ts";
-import { formatViolations } from "./seeds.ts";
 
 describe("a seeded simulation", () => {
   it.each(["mutex", "quorum", "cron", "once"] as const)(

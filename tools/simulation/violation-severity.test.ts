@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { CHECKS } from "../../packages/dev/testing/history/index.ts";
-import type { RunOutcome } from "./pool.ts";
 import { addOutcome, newTotals } from "./report.ts";
+import type { RunOutcome } from "./worker-thread-pool.ts";
 
 function failsRun(promise: string): boolean {
   const totals = newTotals();

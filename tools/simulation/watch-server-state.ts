@@ -4,9 +4,9 @@ import type {
   SimulatedServer,
   Simulation,
 } from "../../packages/dev/testing/simulation/index.ts";
-import { checkKeyTtls } from "./key-ttls.ts";
-import type { Recorder } from "./recorder.ts";
-import { parseStoredLock, parseWaiter, type StoredLock } from "./stored-lock.ts";
+import { checkKeyTtls } from "./check-key-ttls.ts";
+import type { Recorder } from "./history-recorder.ts";
+import { parseStoredLock, parseWaiter, type StoredLock } from "./parse-stored-lock.ts";
 
 /** Upstash stops a script that takes too long. */
 const MAX_NAMES_PER_SCRIPT = 50;

@@ -24,7 +24,7 @@ export function openThread(mutant?: string) {
   return {
     /** @throws Error if the run itself could not be executed. */
     async run(run: RunOptions): Promise<RunOutcome> {
-      worker ??= new Worker(new URL("./seed-worker.ts", import.meta.url), { workerData: mutant });
+      worker ??= new Worker(new URL("./seed-worker-thread.ts", import.meta.url), { workerData: mutant });
       worker.postMessage(run);
       const timeoutSignal = AbortSignal.timeout(RUN_TIMEOUT_MS);
       try {

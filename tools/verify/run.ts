@@ -7,8 +7,8 @@ import { env } from "node:process";
 import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
-import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
-import { cleanUp } from "./cleanup.ts";
+import { cleanUp } from "./delete-test-keys.ts";
+import { MAX_COMMANDS, RESERVED_COMMANDS } from "./redis-command-budget.ts";
 
 // `npm run verify` runs `holdfast doctor` and the store contract tests against the database configured in the
 // environment, then deletes their keys. Exit codes: 0 if both pass, 1 otherwise, 2 for an invalid argument.

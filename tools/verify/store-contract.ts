@@ -4,8 +4,8 @@ import { afterAll, afterEach, expect } from "vitest";
 import { openDatabase } from "../../packages/cli/connect.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { storeContract } from "../../packages/dev/testing/contract/index.ts";
-import { createBudget } from "./budget.ts";
-import { skipIfNoStreams } from "./no-streams.ts";
+import { createBudget } from "./redis-command-budget.ts";
+import { skipIfNoStreams } from "./skip-subscription-tests.ts";
 
 // `run.ts` runs this file in Vitest. Keys are logged to a file so `run.ts` can delete them however this process exits.
 

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { startMockRestServer } from "../../test/support/srh.ts";
-import { MAX_COMMANDS } from "./budget.ts";
+import { startMockRestServer } from "../../test/support/mock-serverless-redis-http.ts";
+import { MAX_COMMANDS } from "./redis-command-budget.ts";
 
 const TOKEN = "token-of-the-test";
 /** The user's existing keys. One has a name that a test might also use. */

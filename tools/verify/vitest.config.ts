@@ -1,12 +1,12 @@
 import { defineConfig } from "vitest/config";
-import { writeScripts } from "../../scripts/lua/generate.ts";
+import { writeScripts } from "../../scripts/lua/generate-script-modules.ts";
 
 writeScripts();
 
 export default defineConfig({
   test: {
     root: import.meta.dirname,
-    include: ["contract.ts"],
+    include: ["store-contract.ts"],
     reporters: ["tree"],
     // Threads exit with their process, so they can't write keys after cleanup.
     pool: "threads",

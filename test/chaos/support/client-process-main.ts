@@ -1,4 +1,4 @@
-// The process that client-process.ts starts. Takes the gateway's URL and token as arguments.
+// The process that start-client-process.ts starts. Takes the gateway's URL and token as arguments.
 import {
   type AcquireOptions,
   createGuard,
@@ -6,7 +6,7 @@ import {
   type Lease,
   restStore,
 } from "../../../packages/sdk/core/index.ts";
-import { serve } from "../../support/child-rpc.ts";
+import { serve } from "../../support/child-process-rpc.ts";
 
 const [url = "", token = ""] = process.argv.slice(2);
 const store = restStore({ url, token });

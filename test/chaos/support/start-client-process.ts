@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, vi } from "vitest";
 import { startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
-import { type RemoteProcess, startRemoteProcess } from "../../support/child-rpc.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../support/child-process-rpc.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import type { ClientCalls } from "./client-program.ts";
+import type { ClientCalls } from "./client-process-main.ts";
 
-const PROGRAM = new URL("client-program.ts", import.meta.url);
+const PROGRAM = new URL("client-process-main.ts", import.meta.url);
 const run = promisify(execFile);
 
 /** A client in its own process. Requests received while frozen run when it resumes. */

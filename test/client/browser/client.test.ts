@@ -2,9 +2,9 @@ import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
-import { KEY, type RunningService, startService } from "../service.ts";
+import { KEY, type RunningService, startService } from "../start-lock-service.ts";
 import type { Tab } from "./pages/tab.ts";
-import { type Site, startSite } from "./site.ts";
+import { type Site, startSite } from "./serve-test-pages.ts";
 
 // Tests holdfast/client in Chromium against a cross-origin lock service.
 

@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { BROWSERS, type TestBrowser, type TestTab } from "../../support/cross-browser.ts";
-import { KEY, type RunningService, startService } from "../service.ts";
-import { startNetwork } from "./one-editor/network.ts";
+import { KEY, type RunningService, startService } from "../start-lock-service.ts";
+import { startNetwork } from "./one-editor/user-proxy.ts";
 import type { CrossBrowserPage } from "./pages/cross-browser.ts";
-import { type Site, startSite } from "./site.ts";
+import { type Site, startSite } from "./serve-test-pages.ts";
 
 // Smoke tests for Chromium, Firefox, and WebKit against a cross-origin lock service. Leases last ten minutes, so even
 // on a slow machine, only a release can free a lock.

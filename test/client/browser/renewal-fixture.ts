@@ -1,10 +1,10 @@
 import type { Browser, BrowserContext, Page } from "puppeteer-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
-import { startRealChromium } from "../../support/real-browsers.ts";
-import { type RunningService, startService } from "../service.ts";
-import { ISSUER } from "../tokens.ts";
+import { startRealChromium } from "../../support/puppeteer-browsers.ts";
+import { ISSUER } from "../sign-jwt.ts";
+import { type RunningService, startService } from "../start-lock-service.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
-import { type Site, startSite } from "./site.ts";
+import { type Site, startSite } from "./serve-test-pages.ts";
 
 declare const renewalPage: RenewalPage;
 

@@ -1,8 +1,8 @@
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { bundleApp } from "../../support/bundle.ts";
-import { type RunningServer, serve } from "../../support/serve.ts";
-import { signToken } from "../tokens.ts";
+import { bundleApp } from "../../support/bundle-app.ts";
+import { type RunningServer, serve } from "../../support/http-server.ts";
+import { signToken } from "../sign-jwt.ts";
 
 const PAGES = ["tab", "worker", "react", "renewal", "cross-browser"];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
-import { freeze, visibilityOf } from "../../support/real-browsers.ts";
+import { freeze, visibilityOf } from "../../support/puppeteer-browsers.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
 import { setupRenewalFixture, WAIT_OPTIONS } from "./renewal-fixture.ts";
 

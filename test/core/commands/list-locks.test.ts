@@ -10,8 +10,8 @@ import {
 import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { readAllPages } from "../../support/pagination.ts";
-import { serverMicros } from "../../support/server-state.ts";
-import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/support.ts";
+import { serverMicros } from "../../support/redis-server-state.ts";
+import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/helpers.ts";
 
 let namespaces = 0;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { HoldfastError, type Locks, restStore } from "../../../packages/sdk/core/index.ts";
-import { cronClient } from "../../cron/client.ts";
+import { cronClient } from "../../cron/client-helpers.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;

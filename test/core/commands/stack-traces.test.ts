@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
-import { namedLockCalls } from "../../properties/calls.ts";
+import { namedLockCalls } from "../../properties/client-call-fixtures.ts";
 import { type Client, type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
 
 const WAIT_MS = 100 + STALL_MS;
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { workerTime } from "../../support/worker-clock.ts";
+import { workerTime } from "../../support/simulated-worker-clock.ts";
 
 onEveryEngine("in a deployed Worker, whose clock stops during CPU work", (fixture) => {
   function worker() {

@@ -6,8 +6,8 @@ import { createLocks, restStore, type Store } from "../../../packages/sdk/core/i
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { listPages, readAllPages } from "../../support/pagination.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { eventually } from "../waiting/support.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
+import { eventually } from "../waiting/helpers.ts";
 
 // Tests a database that restricts scripts to their declared keys, so they can't scan or read keys they discover.
 

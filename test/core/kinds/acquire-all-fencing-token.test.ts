@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { recordKey, serverMicros } from "../../support/server-state.ts";
-import { enqueue } from "../waiting/support.ts";
+import { recordKey, serverMicros } from "../../support/redis-server-state.ts";
+import { enqueue } from "../waiting/helpers.ts";
 
 onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
   /** Returns two lock names. The second's last fencing token came from a clock running an hour fast. */

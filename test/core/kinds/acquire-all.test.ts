@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { keysOf } from "../../support/keys.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
+import { keysOf } from "../../support/redis-request-keys.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
 import {
   digestRequests,
   enqueue,
@@ -11,7 +11,7 @@ import {
   readState,
   scriptRequests,
   untilWaiting,
-} from "../waiting/support.ts";
+} from "../waiting/helpers.ts";
 
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { listPages } from "../../support/pagination.ts";
-import { scriptRequests, untilWaiting } from "../waiting/support.ts";
+import { scriptRequests, untilWaiting } from "../waiting/helpers.ts";
 
 onEveryEngine("list", (fixture) => {
   let namespaces = 0;

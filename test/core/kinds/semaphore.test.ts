@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { enqueue, killableNetwork, lastRequest, onEveryWaitMode, readState } from "../waiting/support.ts";
+import { enqueue, killableNetwork, lastRequest, onEveryWaitMode, readState } from "../waiting/helpers.ts";
 
 onEveryWaitMode("resizing a semaphore", (fixture, client) => {
   const semaphore = (name: string, permits: number) => client().locks.semaphore(name, { permits });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
-import { recordKey } from "../../support/server-state.ts";
-import { lastRequest, polling } from "../waiting/support.ts";
+import { recordKey } from "../../support/redis-server-state.ts";
+import { lastRequest, polling } from "../waiting/helpers.ts";
 
 const LONG = { waitMs: 15_000 };
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { sleep } from "../../../packages/sdk/core/clock.ts";
-import { connect, runUntilSettled } from "../../lua/interrupted/clients.ts";
+import { connect, runUntilSettled } from "../../lua/interrupted/lock-clients.ts";
 
 it("latch.wait() without notifications polls one last time before it times out", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });

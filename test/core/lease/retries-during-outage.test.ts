@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { cronClient, isFinishRequest } from "../../cron/client.ts";
+import { cronClient, isFinishRequest } from "../../cron/client-helpers.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 
 const UNAVAILABLE: FetchFault = { action: "status", status: 503 };

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { describeQuorum, type QuorumClient } from "./support/nodes.ts";
+import { describeQuorum, type QuorumClient } from "./support/quorum-fixture.ts";
 
 const page = readFileSync(new URL("../../../docs/guides/quorum.md", import.meta.url), "utf8");
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/fetch-faults.ts";
-import { ALWAYS, captureWarnings, outcomeOf, QUOTA_ERROR } from "../fail-open/support.ts";
-import { describeQuorum } from "./support/nodes.ts";
+import { ALWAYS, captureWarnings, outcomeOf, QUOTA_ERROR } from "../fail-open/helpers.ts";
+import { describeQuorum } from "./support/quorum-fixture.ts";
 
 captureWarnings();
 

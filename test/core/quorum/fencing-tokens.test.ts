@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
-import { describeQuorum, type QuorumClient } from "./support/nodes.ts";
+import { describeQuorum, type QuorumClient } from "./support/quorum-fixture.ts";
 
 const HOUR_MICROS = 3_600_000_000;
 const VOTING = [voteScript, writeBackScript].flatMap((script) => [script.digest, script.keyLockingDigest]);

@@ -3,7 +3,7 @@ import { storeConnection, survey } from "../../../packages/sdk/core/commands/ind
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
 import { listPages } from "../../support/pagination.ts";
-import { describeQuorum } from "./support/nodes.ts";
+import { describeQuorum } from "./support/quorum-fixture.ts";
 
 describeQuorum("a quorum", 3, (f) => {
   it("grants a lock to one client at a time, with increasing fencing tokens", async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
-import { describeQuorum } from "./support/nodes.ts";
+import { describeQuorum } from "./support/quorum-fixture.ts";
 
 const refused = { code: "refused", message: expect.stringMatching(/node-\d: .*newer version.*Upgrade/) };
 

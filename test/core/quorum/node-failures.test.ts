@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { listPages } from "../../support/pagination.ts";
-import { describeQuorum } from "./support/nodes.ts";
+import { describeQuorum } from "./support/quorum-fixture.ts";
 
 const always = { times: Number.POSITIVE_INFINITY };
 const FOREVER = 600_000;

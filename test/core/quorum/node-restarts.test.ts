@@ -10,7 +10,7 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { describeQuorum } from "./support/nodes.ts";
+import { describeQuorum } from "./support/quorum-fixture.ts";
 
 /** Long enough to observe a recovering node, and short enough to wait for its recovery. */
 const maxTtlMs = 1500;

@@ -5,7 +5,7 @@ import {
   startReplicatedRedis,
 } from "../../../packages/dev/testing/node/index.ts";
 import { type AcksOptions, createGuard } from "../../../packages/sdk/core/index.ts";
-import { type Client, createClientFactory, STORE_KINDS, type StoreKind } from "./clients.ts";
+import { type Client, createClientFactory, STORE_KINDS, type StoreKind } from "./client-factory.ts";
 
 const TTL_MS = 20_000;
 const WAITED_MS = 400;

@@ -14,7 +14,7 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { testClients } from "../../stores/redis/clients.ts";
+import { testClients } from "../../stores/redis/client-factories.ts";
 
 const TOKEN = "token";
 

@@ -2,7 +2,7 @@ import { Redis } from "ioredis";
 import { describe, expect, test } from "vitest";
 import { realRedis, startReplicatedRedis } from "../../../packages/dev/testing/node/index.ts";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { createClientFactory, type StoreKind } from "./clients.ts";
+import { createClientFactory, type StoreKind } from "./client-factory.ts";
 
 const TTL_MS = 4000;
 const ACKS = { acks: { replicas: 1, timeoutMs: 150 } };

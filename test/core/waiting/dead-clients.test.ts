@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, vi } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { serverMicros } from "../../support/server-state.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./support.ts";
+import { serverMicros } from "../../support/redis-server-state.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
+import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./helpers.ts";
 
 const CLAIM_MS = 600 + STALL_MS;
 /** How late a poll can be on a busy machine. An extra claim window would add CLAIM_MS. */

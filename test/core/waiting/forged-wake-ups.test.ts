@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
 import {
   createHeldLock,
   enqueue,
@@ -10,7 +10,7 @@ import {
   readState,
   scriptRequests,
   wakeUpAddress,
-} from "./support.ts";
+} from "./helpers.ts";
 
 const CLAIM_MS = 300 + 2 * STALL_MS;
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createHeldLock, enqueue, onEveryWaitMode, readState, untilWaiting } from "./support.ts";
+import { createHeldLock, enqueue, onEveryWaitMode, readState, untilWaiting } from "./helpers.ts";
 
 onEveryWaitMode("skipping the queue with fair: false", (fixture, client) => {
   const permits = { permits: 2 };

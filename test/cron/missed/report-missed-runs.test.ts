@@ -10,7 +10,7 @@ import {
 } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { throwing } from "../client.ts";
+import { throwing } from "../client-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;

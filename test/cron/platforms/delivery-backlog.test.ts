@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { sleepUntil } from "../schedule/time.ts";
+import { sleepUntil } from "../schedule/virtual-time-helpers.ts";
 
 const CRON_SECRET = "0123456789abcdef";
 const EVERY_MINUTE = "* * * * *";

@@ -12,13 +12,13 @@ import { DAY_MS } from "../../../packages/sdk/core/argument-limits.ts";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { examplePath, lambdaFunction, startApp } from "../../platforms/example-harness.ts";
-import { bundleApp } from "../../support/bundle.ts";
+import { bundleApp } from "../../support/bundle-app.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { serve } from "../../support/serve.ts";
-import { distantHour, distantTime } from "../../support/stall-tolerance.ts";
-import { deployedCompatibility } from "../../support/worker.ts";
+import { serve } from "../../support/http-server.ts";
+import { deployedCompatibility } from "../../support/start-built-worker.ts";
+import { distantHour, distantTime } from "../../support/timing-tolerance.ts";
 import { startWorkerd } from "../../support/workerd.ts";
-import { BODY, KEYS, type MessageOptions, signedRequest } from "./qstash/message.ts";
+import { BODY, KEYS, type MessageOptions, signedRequest } from "./qstash/signed-request.ts";
 
 // Runs each cron job in examples/ on its platform, as shown in docs/guides/cron/.
 

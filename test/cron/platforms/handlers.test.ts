@@ -9,8 +9,8 @@ import {
 } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { cronClient, throwing } from "../client.ts";
-import { sleepUntil } from "../schedule/time.ts";
+import { cronClient, throwing } from "../client-helpers.ts";
+import { sleepUntil } from "../schedule/virtual-time-helpers.ts";
 
 const SECRET = "0123456789abcdef";
 const [FULL, SMALL] = ["0 6 * * *", "*/15 * * * *"];

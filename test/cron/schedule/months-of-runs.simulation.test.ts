@@ -5,9 +5,9 @@ import type { Missed } from "../../../packages/sdk/cron/index.ts";
 import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { cronClient } from "../client.ts";
-import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./schedulers.ts";
-import { nextMinute, sleepUntil } from "./time.ts";
+import { cronClient } from "../client-helpers.ts";
+import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./scheduler-models.ts";
+import { nextMinute, sleepUntil } from "./virtual-time-helpers.ts";
 
 const firing = fc.record({
   /** How many scheduled runs are skipped before this delivery. */

@@ -8,7 +8,7 @@ import {
   requireDone,
 } from "../../../packages/sdk/cron/platforms/index.ts";
 import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
-import { cronClient } from "../client.ts";
+import { cronClient } from "../client-helpers.ts";
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 

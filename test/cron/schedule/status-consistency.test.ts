@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
 import { HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { cronClient, startRun, throwing } from "../client.ts";
-import { sleepUntil } from "./time.ts";
+import { cronClient, startRun, throwing } from "../client-helpers.ts";
+import { sleepUntil } from "./virtual-time-helpers.ts";
 
 const schedule = "0 * * * *";
 

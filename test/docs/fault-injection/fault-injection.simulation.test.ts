@@ -3,13 +3,13 @@ import { afterEach, describe, expect, it, onTestFailed, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { listPages } from "../../support/pagination.ts";
-import { Caller, SECRET, scheduledAt } from "./callers.ts";
 import { FAULTS, faultApplies, type Scenario } from "./faults.ts";
 import { loadRecipe, type RecipeExports } from "./load-recipe.ts";
-import { mockEnvironment } from "./platforms.ts";
-import { PROVIDER_URL, Provider, sleep } from "./provider.ts";
-import { Shutdown } from "./shutdown.ts";
-import { RECIPES, type RecipeSpec } from "./table.ts";
+import { PROVIDER_URL, Provider, sleep } from "./mock-external-service.ts";
+import { mockEnvironment } from "./platform-mocks.ts";
+import { RECIPES, type RecipeSpec } from "./recipe-specs.ts";
+import { Caller, SECRET, scheduledAt } from "./simulated-callers.ts";
+import { Shutdown } from "./simulated-shutdown.ts";
 
 // Runs each recipe in the table under each injected fault. An unhandled rejection, which would crash a process, fails
 // the test.

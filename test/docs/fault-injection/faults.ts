@@ -1,9 +1,9 @@
 import { expect, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
-import { Caller } from "./callers.ts";
-import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./provider.ts";
-import { sourcesAt } from "./sources.ts";
-import type { RecipeSpec } from "./table.ts";
+import { sourcesAt } from "./code-samples.ts";
+import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./mock-external-service.ts";
+import type { RecipeSpec } from "./recipe-specs.ts";
+import { Caller } from "./simulated-callers.ts";
 
 export type DatabaseState = "up" | "50 ms away" | "down" | "out of quota";
 

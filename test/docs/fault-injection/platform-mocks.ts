@@ -4,8 +4,8 @@ import { vi } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
 import type { RecipeEnvironment, RecipeExports } from "./load-recipe.ts";
-import { callProvider, sleep, work, workWithStatusCode } from "./provider.ts";
-import type { Shutdown } from "./shutdown.ts";
+import { callProvider, sleep, work, workWithStatusCode } from "./mock-external-service.ts";
+import type { Shutdown } from "./simulated-shutdown.ts";
 
 const require = createRequire(import.meta.url);
 /** Express 4 is stricter: an error that a route doesn't forward becomes an unhandled rejection. */

@@ -1,5 +1,7 @@
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { TOKEN } from "../../support/fixture.ts";
+import type { FAULTS } from "./faults.ts";
+import { callProvider, work, workWithStatusCode } from "./mock-external-service.ts";
 import {
   type Call,
   callAckFirstWebhook,
@@ -26,9 +28,7 @@ import {
   runWorkflow,
   scheduledAt,
   sendChatMessage,
-} from "./callers.ts";
-import type { FAULTS } from "./faults.ts";
-import { callProvider, work, workWithStatusCode } from "./provider.ts";
+} from "./simulated-callers.ts";
 
 /** A recipe's guarantees. Only set a flag or skip a fault if the recipe's page documents that behavior. */
 export interface RecipeSpec {

@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "v
 import { startChromium } from "../../support/chromium.ts";
 import { gate } from "../../support/event-order.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { headersForAnn } from "../app.ts";
-import { type Database, startDatabase } from "./database.ts";
-import { SERVERS } from "./servers.ts";
-import { acceptOrder, type Item, type Responder, type Shop, startShop } from "./shop-backend.ts";
+import { headersForAnn } from "../payment-app.ts";
+import { type Database, startDatabase } from "./fault-injecting-database.ts";
+import { acceptOrder, type Item, type Responder, type Shop, startShop } from "./mock-shop-backend.ts";
+import { SERVERS } from "./start-adapter-servers.ts";
 
 // Runs the same cases against every variant of the wrapper.
 

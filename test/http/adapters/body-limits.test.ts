@@ -9,8 +9,8 @@ import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
-import { serve } from "../../support/serve.ts";
-import { headersForAnn } from "../app.ts";
+import { serve } from "../../support/http-server.ts";
+import { headersForAnn } from "../payment-app.ts";
 
 interface Options {
   readonly store: Store;

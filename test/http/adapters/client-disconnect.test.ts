@@ -11,9 +11,9 @@ import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import { idempotent as idempotentRoute } from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { serve } from "../../support/serve.ts";
-import { STALL_MS } from "../../support/stall-tolerance.ts";
-import { headersForAnn } from "../app.ts";
+import { serve } from "../../support/http-server.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
+import { headersForAnn } from "../payment-app.ts";
 
 // Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.
 

@@ -3,10 +3,10 @@ import { Hono } from "hono";
 import { expect, it } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { blocksOf } from "../../docs/markdown.ts";
+import { blocksOf } from "../../docs/markdown-code-blocks.ts";
 import { startChromium } from "../../support/chromium.ts";
 import { gate } from "../../support/event-order.ts";
-import { serveApp } from "../app.ts";
+import { serveApp } from "../payment-app.ts";
 
 const GUIDE = "docs/guides/double-click.md";
 

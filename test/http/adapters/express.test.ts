@@ -10,8 +10,8 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { serve } from "../../support/serve.ts";
-import { headersForAnn } from "../app.ts";
+import { serve } from "../../support/http-server.ts";
+import { headersForAnn } from "../payment-app.ts";
 import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Express.

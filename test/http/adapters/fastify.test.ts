@@ -6,7 +6,7 @@ import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { headersForAnn } from "../app.ts";
+import { headersForAnn } from "../payment-app.ts";
 import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Fastify.

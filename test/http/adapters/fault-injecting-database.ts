@@ -1,7 +1,7 @@
 import { text } from "node:stream/consumers";
 import { startGateway } from "../../../packages/dev/gateway/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { serve } from "../../support/serve.ts";
+import { serve } from "../../support/http-server.ts";
 
 /** A gateway behind a fault-injecting proxy. */
 export interface Database extends AsyncDisposable {

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { serve } from "../../support/serve.ts";
-import { headersForAnn } from "../app.ts";
+import { serve } from "../../support/http-server.ts";
+import { headersForAnn } from "../payment-app.ts";
 
 it("idempotent() replays a chunked upstream response that the handler returns from fetch()", async () => {
   await using bank = await serve((_request, response) => response.write("pa", () => response.end("id")));

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { headersForAnn } from "../app.ts";
+import { headersForAnn } from "../payment-app.ts";
 
 // Helpers shared by the Express and Fastify tests.
 

@@ -8,8 +8,8 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent, idempotentRun } from "../../../packages/sdk/http/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { serve } from "../../support/serve.ts";
-import { headersForAnn } from "../app.ts";
+import { serve } from "../../support/http-server.ts";
+import { headersForAnn } from "../payment-app.ts";
 import { httpError, optionsWith } from "./helpers.ts";
 
 // After `commit()`, no response lets the handler run again, in any framework.

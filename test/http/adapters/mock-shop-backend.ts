@@ -1,7 +1,7 @@
 import type { ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 import { type Gate, gate } from "../../support/event-order.ts";
-import { type RunningServer, serve } from "../../support/serve.ts";
+import { type RunningServer, serve } from "../../support/http-server.ts";
 
 /** An item unique to one test. Every handler forwards its order to the shop and returns the shop's response. */
 export interface Item {

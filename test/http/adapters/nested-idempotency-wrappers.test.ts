@@ -7,7 +7,7 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { serve } from "../../support/serve.ts";
+import { serve } from "../../support/http-server.ts";
 
 // Tests nested wrappers in each framework.
 

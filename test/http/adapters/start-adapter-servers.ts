@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type App, startApp } from "../../platforms/example-harness.ts";
-import { bundleApp } from "../../support/bundle.ts";
-import { deployedCompatibility } from "../../support/worker.ts";
+import { bundleApp } from "../../support/bundle-app.ts";
+import { deployedCompatibility } from "../../support/start-built-worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 
 type Env = Record<string, string>;

@@ -1,7 +1,7 @@
 import type { RequestListener } from "node:http";
 import { pipeline, Readable } from "node:stream";
 import express, { type ErrorRequestHandler, type RequestHandler, type Response } from "express";
-import { errorStatusOf } from "./plan.ts";
+import { errorStatusOf } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 /** Mimics an error from the http-errors package. */

@@ -5,7 +5,7 @@ import { ReadableStream } from "node:stream/web";
 import { createGzip } from "node:zlib";
 import { type FastifyReply, type FastifyRequest, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
-import { errorStatusOf } from "./plan.ts";
+import { errorStatusOf } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 const scenarioOf = ({ headers }: FastifyRequest) => ScenarioState.of(headers["x-scene"]);

@@ -5,7 +5,7 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono, type MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
-import { errorStatusOf } from "./plan.ts";
+import { errorStatusOf } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 export type Fetch = (request: Request) => Promise<Response>;

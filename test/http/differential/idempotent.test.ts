@@ -6,6 +6,9 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { expressApp } from "./express-app.ts";
+import { fastifyApp } from "./fastify-app.ts";
+import { type Fetch, fetchApp } from "./fetch-app.ts";
 import {
   expectSameResponse,
   FRAMING_HEADERS,
@@ -16,11 +19,8 @@ import {
   serveScenarios,
   WAIT_OPTIONS,
   withoutHeaders,
-} from "./client.ts";
-import { expressApp } from "./express-app.ts";
-import { fastifyApp } from "./fastify-app.ts";
-import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./plan.ts";
+} from "./scenario-client.ts";
+import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.

@@ -3,6 +3,7 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { type Locks, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { onRealEngine } from "../../support/fixture.ts";
+import { fetchApp, type Wrappers } from "./fetch-app.ts";
 import {
   expectSameResponse,
   FRAMING_HEADERS,
@@ -12,9 +13,8 @@ import {
   serveScenarios,
   WAIT_OPTIONS,
   withoutHeaders,
-} from "./client.ts";
-import { fetchApp, type Wrappers } from "./fetch-app.ts";
-import { plans } from "./plan.ts";
+} from "./scenario-client.ts";
+import { plans } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 // Each generated handler must respond the same way with and without a lock.

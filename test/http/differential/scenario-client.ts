@@ -3,8 +3,8 @@ import { type IncomingMessage, type RequestListener, request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { type RunningServer, serve } from "../../support/serve.ts";
-import type { Plan } from "./plan.ts";
+import { type RunningServer, serve } from "../../support/http-server.ts";
+import type { Plan } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 export const SECRET = "0123456789abcdef";

@@ -7,9 +7,9 @@ import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
-import { serve } from "../../support/serve.ts";
-import { INCOMPLETE_RESPONSE, send, WAIT_OPTIONS } from "./client.ts";
-import { oneOf } from "./plan.ts";
+import { serve } from "../../support/http-server.ts";
+import { INCOMPLETE_RESPONSE, send, WAIT_OPTIONS } from "./scenario-client.ts";
+import { oneOf } from "./scenario-plan.ts";
 import { type SlowWork, slowExpressApp, slowFastifyApp, type TimeoutPlan } from "./timeout-apps.ts";
 
 // Tests requests that end without the handler's response. The work must run once, and the key must not stay in

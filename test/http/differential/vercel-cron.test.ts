@@ -4,7 +4,9 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { distantHour } from "../../support/stall-tolerance.ts";
+import { distantHour } from "../../support/timing-tolerance.ts";
+import { expressApp } from "./express-app.ts";
+import { type Fetch, fetchApp } from "./fetch-app.ts";
 import {
   expectSameResponse,
   INCOMPLETE_RESPONSE,
@@ -13,10 +15,8 @@ import {
   sendFirst,
   serveScenarios,
   WAIT_OPTIONS,
-} from "./client.ts";
-import { expressApp } from "./express-app.ts";
-import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { plans, REJECTION_STATUSES } from "./plan.ts";
+} from "./scenario-client.ts";
+import { plans, REJECTION_STATUSES } from "./scenario-plan.ts";
 import { ScenarioState } from "./scenario-state.ts";
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.

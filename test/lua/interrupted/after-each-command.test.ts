@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { connect, LockClients, runUntilSettled, TTL_MS } from "./clients.ts";
+import { connect, LockClients, runUntilSettled, TTL_MS } from "./lock-clients.ts";
 import { SCENARIOS, type Scenario } from "./scenarios.ts";
 
 /** The command limit per script, regardless of the number of waiters or holders. */

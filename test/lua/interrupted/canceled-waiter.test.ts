@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { LockClients, MUTEX, runUntilSettled } from "./clients.ts";
+import { LockClients, MUTEX, runUntilSettled } from "./lock-clients.ts";
 
 const QUEUE = "holdfast:{n}:queue";
 /** Enough for a few round trips, and far less than a claim window. */

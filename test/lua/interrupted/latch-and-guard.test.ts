@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { createGuard, restStore } from "../../../packages/sdk/core/index.ts";
-import { connect, LockClients, MUTEX, runUntilSettled } from "./clients.ts";
+import { connect, LockClients, MUTEX, runUntilSettled } from "./lock-clients.ts";
 
 /** Repeats an operation, stopping its first script after 0, 1, 2, … commands, until the script completes. */
 async function atEveryPoint(

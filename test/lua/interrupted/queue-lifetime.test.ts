@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { LockClients, MUTEX, runUntilSettled } from "./clients.ts";
+import { LockClients, MUTEX, runUntilSettled } from "./lock-clients.ts";
 
 it("P13 the queue key still gets a TTL after a script is interrupted while skipping a waiter", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });

@@ -10,7 +10,7 @@ import {
   semaphore,
   TTL_MS,
   WRITER_WEIGHT,
-} from "./clients.ts";
+} from "./lock-clients.ts";
 
 /** A scenario: an initial lock state and a client operation whose script is stopped. */
 export interface Scenario {

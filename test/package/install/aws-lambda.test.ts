@@ -2,10 +2,10 @@ import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { examplePath } from "../../platforms/example-harness.ts";
-import { bundleApp } from "../../support/bundle.ts";
-import { serve } from "../../support/serve.ts";
+import { bundleApp } from "../../support/bundle-app.ts";
+import { serve } from "../../support/http-server.ts";
+import { usePackage } from "./consumer-projects.ts";
 import { type Runtime, startRuntime } from "./lambda-runtime.ts";
-import { usePackage } from "./projects.ts";
 
 // Runs the scheduled Lambda example under the client that AWS's Node runtime uses. Compiling the client's native addon
 // takes minutes and needs CMake and a C++ compiler, so it's replaced unless HOLDFAST_BUILD_LAMBDA_CLIENT is set.

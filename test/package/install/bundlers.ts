@@ -1,4 +1,4 @@
-import type { Project } from "./projects.ts";
+import type { Project } from "./consumer-projects.ts";
 
 /** Bundlers and frameworks, at the versions we test. */
 export const BUNDLERS = ["esbuild@0.28.2", "next@16.4.6", "react@19", "react-dom@19", "vite@8.3.8"];

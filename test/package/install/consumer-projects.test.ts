@@ -15,7 +15,7 @@ import {
   singlePackagePath,
   typedProgram,
   usePackage,
-} from "./projects.ts";
+} from "./consumer-projects.ts";
 
 // Tests the package in typical projects.
 

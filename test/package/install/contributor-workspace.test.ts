@@ -7,9 +7,9 @@ import { beforeAll, expect, it, vi } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import { withWorkerDev } from "../../support/worker-dev.ts";
-import { startEditor } from "./editor.ts";
-import { Project } from "./projects.ts";
+import { withWorkerDev } from "../../support/worker-dev-server.ts";
+import { Project } from "./consumer-projects.ts";
+import { startEditor } from "./typescript-language-server.ts";
 
 // Runs the commands a pnpm user would try in a fresh clone of the current commit without reading the docs.
 
@@ -58,7 +58,7 @@ it("go to definition in an editor opens the TypeScript source of a workspace pac
 });
 
 it("pnpm test fails while a Lua script is broken, and passes once the script is fixed", async () => {
-  const test = () => pnpm("test", "test/core/latch/last-poll.test.ts", "--project=quick");
+  const test = () => pnpm("test", "test/core/latch/poll-before-timeout.test.ts", "--project=quick");
   {
     await using _ = await breakScript("latch");
     await expect(test()).rejects.toThrow(/Tests +\d+ failed/);
@@ -83,7 +83,7 @@ it("Vitest fails with an out-of-date Lua error when started from a package's sub
 });
 
 it("pnpm test in a package doesn't run other packages' test files with the same name", async () => {
-  expect(await pnpm("--filter=@holdfast/sdk", "test", "/options.test")).toMatch(/Test Files +1 passed/);
+  expect(await pnpm("--filter=@holdfast/sdk", "test", "options.test")).toMatch(/Test Files +1 passed/);
 });
 
 /** Runs Vitest in watch mode. `nextRun` returns the output of one run. */
@@ -111,7 +111,7 @@ function watch(...args: string[]) {
 }
 
 it("Vitest watch mode reruns a test when its Lua script changes, and fails if the script doesn't build", async () => {
-  await using vitest = watch("--project=quick", "test/core/latch/last-poll.test.ts");
+  await using vitest = watch("--project=quick", "test/core/latch/poll-before-timeout.test.ts");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   for (const [spoil, failure] of [
     [() => breakScript("latch"), /Tests +\d+ failed/],
@@ -140,7 +140,7 @@ it("Vitest watch mode rebuilds the Worker after a Lua change, without adding the
 it("vitest --changed selects the tests for a changed Lua script", async () => {
   await using _ = await breakScript("latch");
   const files = await pnpm("vitest", "list", "--changed", "--filesOnly", "--project=quick", "core/latch");
-  expect(files).toContain("test/core/latch/last-poll.test.ts");
+  expect(files).toContain("test/core/latch/poll-before-timeout.test.ts");
 });
 
 it("every package with tests has a test script, and pnpm test runs a single file in tools", async () => {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { DENO_FOLDER, filesOf, startServer, unpack } from "./platform-pages.ts";
-import { usePackage } from "./projects.ts";
+import { usePackage } from "./consumer-projects.ts";
+import { DENO_FOLDER, filesOf, startServer, unpack } from "./platform-guide-helpers.ts";
 
 // Runs the Deno docs' examples verbatim in a project without npm.
 

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
-import { withWorkerDev } from "../../support/worker-dev.ts";
-import { usePackage } from "./projects.ts";
+import { withWorkerDev } from "../../support/worker-dev-server.ts";
+import { usePackage } from "./consumer-projects.ts";
 
 const { file, newProject } = usePackage();
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
-import { lockProgram, serveProgram, usePackage } from "./projects.ts";
+import { lockProgram, serveProgram, usePackage } from "./consumer-projects.ts";
 
 // Each installation method in docs/start/install.md.
 

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { serve } from "../../support/serve.ts";
-import type { Project } from "./projects.ts";
+import { serve } from "../../support/http-server.ts";
+import type { Project } from "./consumer-projects.ts";
 
 const RUNTIME_CLIENT_DIR = "node_modules/aws-lambda-ric";
 

@@ -1,8 +1,14 @@
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { installedPath } from "../../support/install-package.ts";
-import { DENO_FOLDER, filesOf, sendConcurrently, startBackend, startServer } from "./platform-pages.ts";
-import { compilerOptions, type Project, usePackage } from "./projects.ts";
+import { compilerOptions, type Project, usePackage } from "./consumer-projects.ts";
+import {
+  DENO_FOLDER,
+  filesOf,
+  sendConcurrently,
+  startBackend,
+  startServer,
+} from "./platform-guide-helpers.ts";
 
 // Runs the Netlify page's examples verbatim on the servers that `netlify dev` uses. They take 150 MB, so only this test
 // installs them.

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { lockProgram, type Project, usePackage } from "./projects.ts";
+import { lockProgram, type Project, usePackage } from "./consumer-projects.ts";
 
 // Tests the package in a project with older versions of the libraries that some entry points use.
 

@@ -5,10 +5,10 @@ import { copyFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { vi } from "vitest";
-import { blocksOf } from "../../docs/markdown.ts";
+import { blocksOf } from "../../docs/markdown-code-blocks.ts";
+import { serve } from "../../support/http-server.ts";
 import { installedPath } from "../../support/install-package.ts";
-import { serve } from "../../support/serve.ts";
-import type { Project } from "./projects.ts";
+import type { Project } from "./consumer-projects.ts";
 
 // Helpers shared by the Deno, Supabase, and Netlify docs tests.
 

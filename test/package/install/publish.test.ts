@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
-import { Project } from "./projects.ts";
-import { startRegistry } from "./registry.ts";
+import { Project } from "./consumer-projects.ts";
+import { startRegistry } from "./local-npm-registry.ts";
 
 // Runs the steps in RELEASING.md against a local registry. Only a CI workflow can sign the package.
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { type Project, usePackage } from "./consumer-projects.ts";
 import {
   DENO_FOLDER,
   filesOf,
@@ -10,8 +11,7 @@ import {
   startBackend,
   startServer,
   unpack,
-} from "./platform-pages.ts";
-import { type Project, usePackage } from "./projects.ts";
+} from "./platform-guide-helpers.ts";
 
 // Runs the Supabase page's examples verbatim in Deno, because Supabase's own runtime needs Docker.
 

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { RELEASES, releaseFolder, releaseSources } from "../../support/build-releases.ts";
-import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./command-line.ts";
+import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./cli-helpers.ts";
+import { compareImports } from "./compare-exports.ts";
 import { isUnexplained } from "./known-changes.ts";
-import { compareImports } from "./names-and-types.ts";
-import { listApiFacts, listRequiredFields } from "./routes.ts";
+import { listApiFacts, listRequiredFields } from "./openapi-contract.ts";
 import { upgradedProject } from "./upgraded-project.ts";
 
 // Checks that the packed package still offers everything in each release's Git commit.

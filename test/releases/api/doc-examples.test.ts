@@ -3,7 +3,7 @@ import { rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { blocksOf } from "../../docs/markdown.ts";
+import { blocksOf } from "../../docs/markdown-code-blocks.ts";
 import { snippetFileName, useSnippetRunner } from "../../docs/snippet-runner.ts";
 import { RELEASES, releaseSources } from "../../support/build-releases.ts";
 import { installedPath } from "../../support/install-package.ts";

@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
-import { writeScripts } from "../../../scripts/lua/generate.ts";
+import { writeScripts } from "../../../scripts/lua/generate-script-modules.ts";
 import { isCommitInClone } from "../../support/build-releases.ts";
 import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";

@@ -1,6 +1,6 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { allJobs, cronClient, isBeginRequest } from "../../cron/client.ts";
+import { allJobs, cronClient, isBeginRequest } from "../../cron/client-helpers.ts";
 import { gate } from "../../support/event-order.ts";
 import {
   forEachRelease,

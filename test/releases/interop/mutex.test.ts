@@ -1,8 +1,12 @@
 import { expect, it } from "vitest";
 import { createRandom } from "../../../packages/dev/testing/seeded-random.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { eventually, untilWaiting } from "../../core/waiting/support.ts";
-import { type AcquireStrategy, LOCK_CAPACITY, runContention } from "../../support/contention.ts";
+import { eventually, untilWaiting } from "../../core/waiting/helpers.ts";
+import {
+  type AcquireStrategy,
+  LOCK_CAPACITY,
+  runContention,
+} from "../../support/mixed-version-contention.ts";
 import { forEachRelease, forEachVersionPair, locksOf, storeOf } from "../../support/mixed-versions.ts";
 
 forEachVersionPair(

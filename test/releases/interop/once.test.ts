@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { delayed } from "../../once/clients.ts";
+import { delayed } from "../../once/client-helpers.ts";
 import { gate } from "../../support/event-order.ts";
 import { forEachRelease, storeOf, type Version } from "../../support/mixed-versions.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages/sdk/core/index.ts";
-import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/nodes.ts";
-import { LOCK_CAPACITY, runContention } from "../../support/contention.ts";
+import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/quorum-fixture.ts";
 import { TOKEN } from "../../support/fixture.ts";
+import { LOCK_CAPACITY, runContention } from "../../support/mixed-version-contention.ts";
 import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
 
 const maxTtlMs = 5000;

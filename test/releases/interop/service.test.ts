@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Client } from "../../../packages/sdk/client/index.ts";
 import { inspectKey } from "../../../packages/sdk/once/admin-key-actions.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
-import { eventually } from "../../core/waiting/support.ts";
+import { eventually } from "../../core/waiting/helpers.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { startVirtualGateway } from "../../support/virtual-time/gateway.ts";
+import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
 import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture, tenantHeader } from "./fixture.ts";
 
 onEveryEngine("alert edge cases", (fixture) => {

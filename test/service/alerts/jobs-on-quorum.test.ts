@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { startVirtualGateway } from "../../support/virtual-time/gateway.ts";
+import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
 import { MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
 
 /** Starts a service on a quorum, and a cron client that uses the same nodes for locks. */

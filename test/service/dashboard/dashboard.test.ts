@@ -1,10 +1,10 @@
 // The tests share one browser, one Worker and one engine. Screenshots are in screenshots/.
-import "./cases/accounts.ts";
+import "./cases/sign-in-and-permissions.ts";
 import "./cases/live-updates.ts";
-import "./cases/stuck.ts";
+import "./cases/stuck-lock-triage.ts";
 import "./cases/jobs.ts";
-import "./cases/once.ts";
-import "./cases/on-call.ts";
-import "./cases/proxies-and-translation.ts";
+import "./cases/once-keys.ts";
+import "./cases/on-call-workflow.ts";
+import "./cases/proxies-and-browser-translation.ts";
 import "./cases/accessibility.ts";
-import "./cases/lists.ts";
+import "./cases/list-edge-cases.ts";

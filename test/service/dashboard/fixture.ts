@@ -7,8 +7,8 @@ import { createLocks, foundQuorum, restStore } from "../../../packages/sdk/core/
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
-import { startMockRestServer } from "../../support/srh.ts";
-import { startWorker } from "../../support/worker.ts";
+import { startMockRestServer } from "../../support/mock-serverless-redis-http.ts";
+import { startWorker } from "../../support/start-built-worker.ts";
 
 // Dashboard fixtures: Chromium, plus the Worker in workerd with a real engine.
 

@@ -3,7 +3,7 @@ import { createCron, type RunRecord } from "../../../packages/sdk/cron/index.ts"
 import { cloudflareCron, vercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { listRunInstructions } from "../../../packages/service/dashboard/site/state/manual-run-instructions.ts";
 import { setupCli } from "../../cli/cli.ts";
-import { throwing } from "../../cron/client.ts";
+import { throwing } from "../../cron/client-helpers.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 
 // "Run again" derives a command from the run's record. These tests record runs through the real callers, then execute

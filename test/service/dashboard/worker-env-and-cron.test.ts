@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { lockService, optionsFromVariables } from "../../../packages/service/server/index.ts";
 import { WAIT_OPTIONS } from "../../../packages/service/server/test-service.ts";
-import { clearBeforeRetry } from "../../support/clear-before-retry.ts";
-import { serve } from "../../support/serve.ts";
-import { type RunningWorker, startWorker } from "../../support/worker.ts";
+import { clearBeforeRetry } from "../../support/flush-database-before-retry.ts";
+import { serve } from "../../support/http-server.ts";
+import { type RunningWorker, startWorker } from "../../support/start-built-worker.ts";
 
 // Tests the service and its pages as a Worker: environment variables and runtime-specific behavior.
 

@@ -2,8 +2,8 @@ import { connect, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { createClient, watchLocks } from "../../../packages/sdk/client/index.ts";
-import { clearBeforeRetry } from "../../support/clear-before-retry.ts";
-import { type RunningWorker, startWorker } from "../../support/worker.ts";
+import { clearBeforeRetry } from "../../support/flush-database-before-retry.ts";
+import { type RunningWorker, startWorker } from "../../support/start-built-worker.ts";
 
 const KEY = "test-api-key";
 const TOKEN = "test-store-token";

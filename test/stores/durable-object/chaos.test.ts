@@ -2,9 +2,9 @@ import { expect, it, vi } from "vitest";
 import { checkHistory, type HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { callInWorker, objectControls, objectStore, WAIT_OPTIONS } from "./support/object.ts";
+import { callInWorker, objectControls, objectStore, WAIT_OPTIONS } from "./support/object-helpers.ts";
 import { hold, type ObservedLease } from "./support/observed-lease.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const ROUNDS = 3;
 const PERMITS = { mutex: 1, pool: 3 };

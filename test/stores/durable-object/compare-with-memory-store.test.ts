@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { compareStores } from "../memory/differential/compare.ts";
-import { SUITES } from "../memory/differential/suites.ts";
-import { withRuntime } from "./support/runtime.ts";
-import { createStorePair } from "./support/store-pair.ts";
+import { SUITES } from "../memory/differential/command-suites.ts";
+import { compareStores } from "../memory/differential/compare-stores.ts";
+import { createStorePair } from "./support/memory-and-object-stores.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const MOVES = 100;
 /** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */

@@ -13,9 +13,9 @@ import {
 } from "../../../packages/sdk/stores/durable-object/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { callObject, forwardingBinding } from "./support/binding.ts";
-import { callInWorker, objectControls, START_MS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { callObject, forwardingBinding } from "./support/forwarding-binding.ts";
+import { callInWorker, objectControls, START_MS } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const runtime = withRuntime();
 const real = forwardingBinding(runtime, { now: () => START_MS });

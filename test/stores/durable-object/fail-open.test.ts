@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
-import { captureWarnings, outcomeOf } from "../../core/fail-open/support.ts";
-import { forwardingBinding } from "./support/binding.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { captureWarnings, outcomeOf } from "../../core/fail-open/helpers.ts";
+import { forwardingBinding } from "./support/forwarding-binding.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 captureWarnings();
 

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, it } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { objectControls, objectStore } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectControls, objectStore } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 /** workerd hibernates an object after 10 seconds unless a timer, request, or regular socket keeps it awake. */
 const IDLE_MS = 10_500;

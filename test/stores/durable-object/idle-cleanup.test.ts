@@ -4,8 +4,8 @@ import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/attem
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
-import { objectControls, objectStore, START_MS, WAIT_OPTIONS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectControls, objectStore, START_MS, WAIT_OPTIONS } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;

@@ -4,8 +4,8 @@ import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { listPages } from "../../support/pagination.ts";
-import { objectControls, objectStore, START_MS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const runtime = withRuntime();
 const LONG = { ttlMs: 3_600_000 };

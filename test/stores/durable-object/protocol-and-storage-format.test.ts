@@ -16,10 +16,10 @@ import {
   VERSION_HEADER,
 } from "../../../packages/sdk/stores/durable-object/wire-protocol.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/command-registry.ts";
-import { callObject } from "./support/binding.ts";
-import { objectControls, objectStore, START_MS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { callObject } from "./support/forwarding-binding.ts";
+import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
 import type { SerializedResponse } from "./support/worker-messages.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 // The fixture is a recording of version 1: calls a millisecond apart, their responses, and the resulting rows. Never
 // change it. If these tests fail, deployed Workers and objects would too, so make the code read the old format as well.

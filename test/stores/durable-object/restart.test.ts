@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { objectControls, objectStore, START_MS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const LONG = { ttlMs: 600_000 };
 

@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { listLocks } from "../../../packages/sdk/core/commands/list-locks.ts";
 import { createGuard, createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
-import { objectControls, objectStore, START_MS } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
 import { seedId } from "./support/seed-data.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const NAMESPACE = "holdfast";
 const now = () => START_MS;

@@ -1,6 +1,6 @@
 import { storeContract } from "../../../packages/dev/testing/contract/index.ts";
-import { objectStore } from "./support/object.ts";
-import { withRuntime } from "./support/runtime.ts";
+import { objectStore } from "./support/object-helpers.ts";
+import { withRuntime } from "./support/workerd-process.ts";
 
 const runtime = withRuntime();
 

@@ -4,7 +4,7 @@ import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createGuard, createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { singleNodeStores, testClients } from "./clients.ts";
+import { singleNodeStores, testClients } from "./client-factories.ts";
 
 const token = "test-token";
 const clients = testClients();

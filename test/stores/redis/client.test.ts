@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { singleNodeStores, testClients } from "./clients.ts";
+import { singleNodeStores, testClients } from "./client-factories.ts";
 
 const offline = () => new Redis({ lazyConnect: true });
 

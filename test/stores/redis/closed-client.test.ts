@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks, type Locks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { testClients } from "./clients.ts";
+import { testClients } from "./client-factories.ts";
 
 // Tests closing the Redis client during a write, as at shutdown.
 

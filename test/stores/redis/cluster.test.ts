@@ -16,7 +16,7 @@ import {
   type Store,
 } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
-import { clusterStores, testClients } from "./clients.ts";
+import { clusterStores, testClients } from "./client-factories.ts";
 
 const clients = testClients();
 let cluster: RedisCluster;

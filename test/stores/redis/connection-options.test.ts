@@ -9,7 +9,7 @@ import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { testClients } from "./clients.ts";
+import { testClients } from "./client-factories.ts";
 
 /** A self-signed certificate for 127.0.0.1 and its key, for this test only. */
 const CERT = `-----BEGIN CERTIFICATE-----

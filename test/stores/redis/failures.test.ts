@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks, type LockEvent, type Locks, type Store } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { type TestClients, testClients } from "./clients.ts";
+import { type TestClients, testClients } from "./client-factories.ts";
 
 // Tests how holders and waiters handle frozen servers, crashes, and dropped connections.
 

@@ -8,7 +8,7 @@ import {
 } from "../../../packages/dev/testing/node/index.ts";
 import type { Reply, Store } from "../../../packages/sdk/core/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
-import { clusterStores, singleNodeStores, testClients } from "./clients.ts";
+import { clusterStores, singleNodeStores, testClients } from "./client-factories.ts";
 
 const clients = testClients();
 

@@ -20,8 +20,8 @@ import { createLocks, type LockEvent, type Locks } from "../../../packages/sdk/c
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
 import { nodeRedisStore } from "../../../packages/sdk/stores/redis/node-redis/index.ts";
-import { type Client, createClientFactory } from "../../core/replication/clients.ts";
-import { allJobs } from "../../cron/client.ts";
+import { type Client, createClientFactory } from "../../core/replication/client-factory.ts";
+import { allJobs } from "../../cron/client-helpers.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { type AcksOptions, createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { testClients } from "./clients.ts";
+import { testClients } from "./client-factories.ts";
 
 /** Long enough that a script's reply arrives well before the reply to its WAIT. */
 const acks: AcksOptions = { replicas: 1, timeoutMs: 150, onTooFew: "warn" };

@@ -7,7 +7,7 @@ import {
   startRedisCluster,
   startRedisServer,
 } from "../../../packages/dev/testing/node/index.ts";
-import { clusterStores, singleNodeStores, testClients } from "./clients.ts";
+import { clusterStores, singleNodeStores, testClients } from "./client-factories.ts";
 
 const clients = testClients();
 

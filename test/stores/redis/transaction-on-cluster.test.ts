@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type RedisCluster, realRedis, startRedisCluster } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { clusterStores, testClients } from "./clients.ts";
+import { clusterStores, testClients } from "./client-factories.ts";
 
 const clients = testClients();
 let cluster: RedisCluster;

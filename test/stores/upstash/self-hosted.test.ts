@@ -7,8 +7,8 @@ import { OutageError } from "../../../packages/sdk/core/errors.ts";
 import { createLocks, type LockEvent, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { NoStreamsError } from "../../../packages/sdk/core/store/subscribe.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { serve } from "../../support/serve.ts";
-import { useMockRestServer } from "../../support/srh.ts";
+import { serve } from "../../support/http-server.ts";
+import { useMockRestServer } from "../../support/mock-serverless-redis-http.ts";
 
 // Tests how the REST stores handle the failures of a self-hosted server.
 

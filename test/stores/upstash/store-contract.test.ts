@@ -2,9 +2,9 @@ import { Redis } from "@upstash/redis";
 import { describe } from "vitest";
 import { storeContract } from "../../../packages/dev/testing/contract/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { skipIfNoStreams } from "../../../tools/verify/no-streams.ts";
-import { useMockRestServer } from "../../support/srh.ts";
-import { CLIENT_VARIANTS, testGateway } from "./gateway.ts";
+import { skipIfNoStreams } from "../../../tools/verify/skip-subscription-tests.ts";
+import { useMockRestServer } from "../../support/mock-serverless-redis-http.ts";
+import { CLIENT_VARIANTS, testGateway } from "./gateway-fixture.ts";
 
 const run = testGateway();
 const srh = useMockRestServer();

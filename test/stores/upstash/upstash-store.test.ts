@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import type { FaultRequest } from "../../../packages/dev/gateway/index.ts";
 import { createLocks, HoldfastError, type LockEvent, type Locks } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
-import { CLIENT_VARIANTS, testGateway } from "./gateway.ts";
+import { CLIENT_VARIANTS, testGateway } from "./gateway-fixture.ts";
 
 // Tests behavior that depends on the client and its options. store-contract.test.ts covers the shared store contract.
 

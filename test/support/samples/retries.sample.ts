@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, it } from "vitest";
-import { onAttemptFailure } from "../attempts.ts";
 import { gate } from "../event-order.ts";
+import { onAttemptFailure } from "../retry-isolation.ts";
 
 // `test/tooling/test-retries.test.ts` runs these tests individually with one retry.
 

@@ -1,5 +1,10 @@
 import { defineConfig } from "vitest/config";
 
 export default defineConfig({
-  test: { root: import.meta.dirname, include: ["*.sample.ts"], setupFiles: ["../attempt-hook.ts"], retry: 1 },
+  test: {
+    root: import.meta.dirname,
+    include: ["*.sample.ts"],
+    setupFiles: ["../retry-isolation-hook.ts"],
+    retry: 1,
+  },
 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
-import { startVirtualTime } from "./time.ts";
+import { startVirtualTime } from "./fake-timers.ts";
 
 function firstBytes(): number[] {
   const stop = startVirtualTime();

@@ -8,7 +8,7 @@ import {
   type SimulatedServer,
   startServer,
 } from "../../../packages/dev/testing/simulation/simulated-redis.ts";
-import { platformTime, startVirtualTime } from "./time.ts";
+import { platformTime, startVirtualTime } from "./fake-timers.ts";
 
 /** The parts of a gateway that lock tests use. */
 export type LockGateway = Pick<Gateway, "url" | "faults" | "engine" | "command" | "close">;

@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
-import { bundleApp } from "../../../test/support/bundle.ts";
+import { bundleApp } from "../../../test/support/bundle-app.ts";
 import { startWorkerd } from "../../../test/support/workerd.ts";
-import { objectPrice, upstashPrice } from "../../costs/prices.ts";
-import type { AddMetric } from "../bench.ts";
-import type { Network } from "../network.ts";
+import { objectPrice, upstashPrice } from "../../costs/provider-prices.ts";
+import type { AddMetric } from "../benchmark-runner.ts";
+import type { Network } from "../start-simulated-network.ts";
 import type { OperationRequest, Operations } from "./worker/index.ts";
 import type { Usage } from "./worker/metered-object.ts";
 import type { StoreName } from "./worker/stores.ts";

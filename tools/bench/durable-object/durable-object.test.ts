@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
-import { type Bench, createMeasurements } from "../bench.ts";
-import { type Network, startNetwork } from "../network.ts";
-import { measureObjectCounts, objectCountTable } from "./counts.ts";
-import { measureObjectGrants, measureObjectHandover } from "./handover.ts";
+import { type Bench, createMeasurements } from "../benchmark-runner.ts";
+import { type Network, startNetwork } from "../start-simulated-network.ts";
+import { measureObjectGrants, measureObjectHandover } from "./lock-handover.ts";
+import { measureObjectCounts, objectCountTable } from "./request-counts.ts";
 
 let network: Network;
 beforeAll(async () => {

@@ -1,4 +1,4 @@
-import { type Bench, beginMeasurement, newName, quantile, runInterleaved } from "../bench.ts";
+import { type Bench, beginMeasurement, newName, quantile, runInterleaved } from "../benchmark-runner.ts";
 import { addBill, type Backend, startBackends } from "./backends.ts";
 
 const HOLD_MS = 20;

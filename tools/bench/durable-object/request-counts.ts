@@ -1,5 +1,5 @@
-import { type Bench, beginMeasurement, newName, type Row } from "../bench.ts";
-import { formatSection, pivotTable } from "../table.ts";
+import { type Bench, beginMeasurement, newName, type Row } from "../benchmark-runner.ts";
+import { formatSection, pivotTable } from "../result-tables.ts";
 import { addBill, type Backend, startBackends } from "./backends.ts";
 
 const SAMPLES = 10;

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, beginMeasurement, newName, type Row } from "../bench.ts";
-import type { Network } from "../network.ts";
-import { formatCell, formatSection, pivotTable } from "../table.ts";
-import { bundleLibraries, type EdgeWorker, startEdgeWorker } from "./edge-worker.ts";
-import type { Operation, Timing } from "./workers/worker.ts";
+import { type Bench, beginMeasurement, newName, type Row } from "../benchmark-runner.ts";
+import { formatCell, formatSection, pivotTable } from "../result-tables.ts";
+import type { Network } from "../start-simulated-network.ts";
+import { bundleLibraries, type EdgeWorker, startEdgeWorker } from "./start-benchmark-worker.ts";
+import type { Operation, Timing } from "./workers/create-worker.ts";
 
 const SAMPLES = 7;
 const CONTENDED_SAMPLES = 3;

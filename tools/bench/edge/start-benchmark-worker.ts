@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
-import { bundleApp } from "../../../test/support/bundle.ts";
+import { bundleApp } from "../../../test/support/bundle-app.ts";
 import { startWorkerd } from "../../../test/support/workerd.ts";
-import type { Network } from "../network.ts";
-import { withVersion } from "../peers/peer.ts";
-import type { Operation, Timing } from "./workers/worker.ts";
+import { withVersion } from "../peers/lock-library-interface.ts";
+import type { Network } from "../start-simulated-network.ts";
+import type { Operation, Timing } from "./workers/create-worker.ts";
 
 export const UPSTASH_LOCK = withVersion("@upstash/lock");
 
@@ -16,10 +16,10 @@ const ENTRIES = {
 
 /** Workers that each make one kind of call, as documented. */
 export const SINGLE_CALL_ENTRIES = {
-  isFirst: new URL("./workers/first.ts", import.meta.url),
+  isFirst: new URL("./workers/is-first.ts", import.meta.url),
   once: new URL("./workers/once.ts", import.meta.url),
-  cloudflareCron: new URL("./workers/job.ts", import.meta.url),
-  [UPSTASH_LOCK]: new URL("./workers/upstash-lock-call.ts", import.meta.url),
+  cloudflareCron: new URL("./workers/cron-job.ts", import.meta.url),
+  [UPSTASH_LOCK]: new URL("./workers/upstash-lock-single-call.ts", import.meta.url),
 };
 
 export interface EdgeLibrary {

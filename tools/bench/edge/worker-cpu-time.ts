@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, beginMeasurement, newName, runInterleaved } from "../bench.ts";
-import type { Network } from "../network.ts";
+import { type Bench, beginMeasurement, newName, runInterleaved } from "../benchmark-runner.ts";
+import type { Network } from "../start-simulated-network.ts";
 import {
   bundleLibraries,
   type EdgeLibrary,
   SINGLE_CALL_ENTRIES,
   startEdgeWorker,
   UPSTASH_LOCK,
-} from "./edge-worker.ts";
+} from "./start-benchmark-worker.ts";
 
 // Measures workerd's CPU time per request: for a new process's first request, and averaged over `count` requests after
 // `count` warm-up requests. Only Linux reports another process's CPU time precisely enough.

@@ -1,8 +1,14 @@
 import type { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.ts";
-import { createBookLock, TTL_MS, type WithLock } from "./book-lock.ts";
-import { MARKET_KEY, type Trades, transactedTrades, unprotectedTrades, watchedTrades } from "./market.ts";
+import { createBookLock, TTL_MS, type WithLock } from "./redis-in-action-lock.ts";
+import {
+  MARKET_KEY,
+  type Trades,
+  transactedTrades,
+  unprotectedTrades,
+  watchedTrades,
+} from "./trade-operations.ts";
 
 const marketLockName = () => MARKET_KEY;
 const itemLockName = (item: string) => item;

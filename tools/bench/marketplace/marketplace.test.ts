@@ -1,9 +1,11 @@
 import { Redis } from "ioredis";
 import { describe, expect, it } from "vitest";
 import { redisServerPath, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
-import { createMeasurements } from "../bench.ts";
-import { startNetwork } from "../network.ts";
-import { tablesWithSpread } from "../table.ts";
+import { createMeasurements } from "../benchmark-runner.ts";
+import { tablesWithSpread } from "../result-tables.ts";
+import { startNetwork } from "../start-simulated-network.ts";
+import { STRATEGIES } from "./locking-strategies.ts";
+import { marketplace } from "./marketplace.ts";
 import {
   accountKey,
   audit,
@@ -12,9 +14,7 @@ import {
   MARKET_KEY,
   newItem,
   unprotectedTrades,
-} from "./market.ts";
-import { marketplace } from "./marketplace.ts";
-import { STRATEGIES } from "./strategies.ts";
+} from "./trade-operations.ts";
 
 describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace benchmark", () => {
   it("reports a listing count and a table row for each concurrency-control strategy", async () => {

@@ -1,10 +1,10 @@
 import { Redis } from "ioredis";
-import { type RemoteProcess, startRemoteProcess } from "../../../test/support/child-rpc.ts";
-import { type Bench, beginMeasurement, runInterleaved } from "../bench.ts";
-import { commandTimeMicros } from "../command-stats.ts";
-import { audit } from "./market.ts";
-import { baselineOf, STRATEGIES, type StrategyName } from "./strategies.ts";
-import type { TradeResult, TraderCalls } from "./trader.ts";
+import { type RemoteProcess, startRemoteProcess } from "../../../test/support/child-process-rpc.ts";
+import { type Bench, beginMeasurement, runInterleaved } from "../benchmark-runner.ts";
+import { commandTimeMicros } from "../redis-command-time.ts";
+import { baselineOf, STRATEGIES, type StrategyName } from "./locking-strategies.ts";
+import { audit } from "./trade-operations.ts";
+import type { TradeResult, TraderCalls } from "./trader-process.ts";
 
 export interface TraderCounts {
   readonly sellers: number;
@@ -37,7 +37,7 @@ export async function marketplace(
   const maxTraders = Math.max(...configurations.map(({ sellers, buyers }) => sellers + buyers));
   const traders = await Promise.all(
     Array.from({ length: maxTraders }, () =>
-      startRemoteProcess<TraderCalls>(new URL("./trader.ts", import.meta.url), "a trader"),
+      startRemoteProcess<TraderCalls>(new URL("./trader-process.ts", import.meta.url), "a trader"),
     ),
   );
   for (const trader of traders) stack.use(trader);

@@ -1,8 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
-import { serve } from "../../../test/support/child-rpc.ts";
-import { accountKey, INITIAL_FUNDS, inventoryKey, MARKET_KEY, newItem, type Trades } from "./market.ts";
-import { STRATEGIES, type StrategyName } from "./strategies.ts";
+import { serve } from "../../../test/support/child-process-rpc.ts";
+import { STRATEGIES, type StrategyName } from "./locking-strategies.ts";
+import {
+  accountKey,
+  INITIAL_FUNDS,
+  inventoryKey,
+  MARKET_KEY,
+  newItem,
+  type Trades,
+} from "./trade-operations.ts";
 
 // A seller or buyer with its own process and connection.
 

@@ -1,7 +1,7 @@
 import { type Command, Redis } from "ioredis";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import manifest from "../../package.json" with { type: "json" };
-import type { Network } from "../network.ts";
+import type { Network } from "../start-simulated-network.ts";
 
 /** A common interface for all lock libraries. */
 export interface Peer {

@@ -5,7 +5,13 @@ import { redisStore } from "@verrou/core/drivers/redis";
 import { Mutex } from "redis-semaphore";
 import Redlock from "redlock";
 import { createLock, IoredisAdapter } from "redlock-universal";
-import { type CountedRedis, createRedis, type Peer, type PeerClient, withVersion } from "./peer.ts";
+import {
+  type CountedRedis,
+  createRedis,
+  type Peer,
+  type PeerClient,
+  withVersion,
+} from "./lock-library-interface.ts";
 
 type Client = Pick<PeerClient, "acquire"> & Partial<PeerClient>;
 

@@ -1,7 +1,7 @@
 import { isBuiltin } from "node:module";
 import { bundledSize } from "../../../scripts/bundle.ts";
-import { type Bench, beginMeasurement } from "../bench.ts";
-import { withVersion } from "../peers/peer.ts";
+import { type Bench, beginMeasurement } from "../benchmark-runner.ts";
+import { withVersion } from "../peers/lock-library-interface.ts";
 
 /** Each import is measured with all its dependencies, bundled, minified, and gzipped. Node built-ins are excluded. */
 const IMPORTS: Record<string, string> = {

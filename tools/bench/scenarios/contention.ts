@@ -7,9 +7,9 @@ import {
   newMarker,
   newName,
   quantile,
-} from "../bench.ts";
-import type { Network } from "../network.ts";
-import type { Peer, PeerClient } from "../peers/peer.ts";
+} from "../benchmark-runner.ts";
+import type { Peer, PeerClient } from "../peers/lock-library-interface.ts";
+import type { Network } from "../start-simulated-network.ts";
 
 export interface ContentionScenario {
   readonly waiters: number;

@@ -1,6 +1,6 @@
 import { type AcquireOptions, createGuard } from "../../../packages/sdk/core/index.ts";
-import { newName } from "../bench.ts";
-import { type Client, enqueueWaiters, newNames, type Workload } from "../growth.ts";
+import { newName } from "../benchmark-runner.ts";
+import { type Client, enqueueWaiters, newNames, type Workload } from "../per-item-cost.ts";
 
 interface Releasable {
   release(): Promise<unknown>;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Bench, comparePeers, measureMs, newMarker, newName } from "../bench.ts";
-import type { HeldLock, Peer } from "../peers/peer.ts";
+import { type Bench, comparePeers, measureMs, newMarker, newName } from "../benchmark-runner.ts";
+import type { HeldLock, Peer } from "../peers/lock-library-interface.ts";
 
 const TTL_MS = 3000;
 /** After this long, the lock is treated as never acquired. */

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { serveExport } from "../../../test/support/csv-export-app.ts";
-import { type Bench, beginMeasurement } from "../bench.ts";
+import { type Bench, beginMeasurement } from "../benchmark-runner.ts";
 
 const PATHS = ["unwrapped", "lockedResponse", "lockRoute"];
 

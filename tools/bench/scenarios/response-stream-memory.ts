@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { inWorkerd, onNode } from "../../../test/runtimes/servers.ts";
-import type { UnreadBodyOptions } from "../../../test/support/backlog-app.ts";
-import { getInspectorUrl, heapUsage } from "../../support/inspector.ts";
-import { type Bench, beginMeasurement } from "../bench.ts";
+import type { UnreadBodyOptions } from "../../../test/support/unread-response-app.ts";
+import { getInspectorUrl, heapUsage } from "../../support/v8-inspector.ts";
+import { type Bench, beginMeasurement } from "../benchmark-runner.ts";
 
-const APP = new URL("../../../test/support/backlog-app.ts", import.meta.url);
+const APP = new URL("../../../test/support/unread-response-app.ts", import.meta.url);
 const RUNTIMES = { Node: onNode, workerd: inWorkerd };
 const BODY_COUNT = 20;
 /** An unread body starts buffering again after 10 seconds. */

@@ -1,9 +1,9 @@
 import { Redis } from "ioredis";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { type Bench, beginMeasurement, newName, quantile } from "../bench.ts";
-import { commandTimeMicros } from "../command-stats.ts";
-import { createBookLock, type WithLock } from "../marketplace/book-lock.ts";
+import { type Bench, beginMeasurement, newName, quantile } from "../benchmark-runner.ts";
+import { createBookLock, type WithLock } from "../marketplace/redis-in-action-lock.ts";
+import { commandTimeMicros } from "../redis-command-time.ts";
 
 const BASELINE_PEER = "the book's lock";
 /** The server reports wall time, so batches are short enough that most aren't interrupted by another process. */

@@ -2,7 +2,7 @@ import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { type Env, type Usage, withMeter } from "./meter.ts";
+import { type Env, type Usage, withMeter } from "./usage-meter.ts";
 
 /** Each call creates a new client, as an edge function does. */
 type Call = (env: Env, key: string) => Promise<unknown>;

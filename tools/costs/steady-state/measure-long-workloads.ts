@@ -5,8 +5,8 @@ import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { ISSUER, signToken } from "../../../test/client/tokens.ts";
-import { scaleUsage, sleep, type Usage, withMeter } from "./meter.ts";
+import { ISSUER, signToken } from "../../../test/client/sign-jwt.ts";
+import { scaleUsage, sleep, type Usage, withMeter } from "./usage-meter.ts";
 
 // Measures the steady-state cost of long-running workloads.
 

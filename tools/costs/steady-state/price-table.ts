@@ -1,10 +1,16 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { markdownTable } from "../../support/markdown.ts";
 import { MONTH_MS } from "../monthly-cost.ts";
-import { FREE_COMMANDS, upstashPrice } from "../prices.ts";
-import * as calls from "./calls.ts";
-import { measureEditor, measureJob, measureLeader, measureServers, SHORT_WORK_MS } from "./long-running.ts";
-import { scaleUsage, subtractUsage, type Usage } from "./meter.ts";
+import { FREE_COMMANDS, upstashPrice } from "../provider-prices.ts";
+import * as calls from "./measure-api-calls.ts";
+import {
+  measureEditor,
+  measureJob,
+  measureLeader,
+  measureServers,
+  SHORT_WORK_MS,
+} from "./measure-long-workloads.ts";
+import { scaleUsage, subtractUsage, type Usage } from "./usage-meter.ts";
 
 export type Prices = Awaited<ReturnType<typeof measurePrices>>;
 

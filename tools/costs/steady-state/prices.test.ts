@@ -1,8 +1,14 @@
 import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
-import { expectFigures, ROOT } from "../check-docs.ts";
-import { measureEditor } from "./long-running.ts";
-import { formatRounded, measurePrices, minFreeIntervalMinutes, type Prices, priceTable } from "./table.ts";
+import { expectFigures, ROOT } from "../check-documented-figures.ts";
+import { measureEditor } from "./measure-long-workloads.ts";
+import {
+  formatRounded,
+  measurePrices,
+  minFreeIntervalMinutes,
+  type Prices,
+  priceTable,
+} from "./price-table.ts";
 
 // After a price change, update the figures in the docs with:
 //   npx vitest run --project tools tools/costs/steady-state --update

@@ -1,4 +1,4 @@
-import { startVirtualGateway } from "../../../test/support/virtual-time/gateway.ts";
+import { startVirtualGateway } from "../../../test/support/virtual-time/socketless-gateway.ts";
 
 /** The database's environment variables. */
 export interface Env extends Record<string, string> {

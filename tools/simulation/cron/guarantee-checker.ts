@@ -1,7 +1,12 @@
 import type { Violation } from "../../../packages/dev/testing/history/index.ts";
 import type { Machine, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Run, RunRecord } from "../../../packages/sdk/cron/index.ts";
-import { hasBegun, hasLockedAfterSuccess, inspectionCommands, parseTaskRequest } from "./requests.ts";
+import {
+  hasBegun,
+  hasLockedAfterSuccess,
+  inspectionCommands,
+  parseTaskRequest,
+} from "./parse-script-requests.ts";
 
 /** A call of the job's function. */
 interface Call {

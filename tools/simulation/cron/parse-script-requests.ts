@@ -55,7 +55,8 @@ export function parseTaskRequest(command: readonly string[]): TaskRequest | unde
     return { ...request, outcome: { run: `${fence}.1`, state } };
   }
   // Other scripts take at most two arguments. Throw so the checker doesn't silently miss a script that gains one.
-  if (args.length > 2) throw new Error(`a script of jobs has ${args.length} arguments: update requests.ts.`);
+  if (args.length > 2)
+    throw new Error(`a script of jobs has ${args.length} arguments: update parse-script-requests.ts.`);
   return undefined;
 }
 

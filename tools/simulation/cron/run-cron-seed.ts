@@ -7,12 +7,12 @@ import {
   startSimulation,
 } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Cron, Once } from "../../../packages/sdk/cron/index.ts";
-import { withEventLimit } from "../clients.ts";
 import type { CodeUnderTest } from "../code-under-test.ts";
+import { withEventLimit } from "../run-clients.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
-import { type Checker, createChecker } from "./checker.ts";
-import { simulateOutages } from "./outages.ts";
-import { TASK_KEY } from "./requests.ts";
+import { type Checker, createChecker } from "./guarantee-checker.ts";
+import { simulateOutages } from "./outage-phase.ts";
+import { TASK_KEY } from "./parse-script-requests.ts";
 import { type CronScenario, type CronScenarioKind, generateScenario, SKEW_MS } from "./scenario.ts";
 
 /** Faults that break mutual exclusion for any lock in this database. See docs/guarantees.md. */

@@ -6,10 +6,10 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "rolldown";
 import type { FaultKind } from "../../../packages/dev/testing/simulation/index.ts";
 import { bundleProgram } from "../../../scripts/bundle.ts";
-import { generate } from "../../../scripts/lua/generate.ts";
-import { readFile, SDK } from "../../../scripts/lua/sources.ts";
+import { generate } from "../../../scripts/lua/generate-script-modules.ts";
+import { readFile, SDK } from "../../../scripts/lua/source-files.ts";
 import type { CodeUnderTest } from "../code-under-test.ts";
-import type { SimulationKind } from "../primitives.ts";
+import type { SimulationKind } from "../lock-primitives.ts";
 import type { ScenarioName } from "../scenarios.ts";
 
 /** A deliberate bug that the simulation must detect. */

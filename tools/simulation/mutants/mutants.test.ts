@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Script } from "../../../packages/sdk/core/index.ts";
-import { FOLDERS, listScripts } from "../../../scripts/lua/sources.ts";
-import { dispatchSeed } from "../dispatch-seed.ts";
+import { FOLDERS, listScripts } from "../../../scripts/lua/source-files.ts";
+import { dispatchSeed } from "../run-seed-by-kind.ts";
 import { MUTANTS } from "./list/index.ts";
-import { ENTRIES, loadMutant, type Mutant } from "./mutant.ts";
+import { ENTRIES, loadMutant, type Mutant } from "./load-mutant.ts";
 
 const MAX_TRIES = 50;
 const GENERATED = Object.values(FOLDERS).map((folder) => `${folder}commands/scripts.generated.ts`);

@@ -1,11 +1,11 @@
 import { FAULT_KINDS } from "../../../packages/dev/testing/simulation/index.ts";
+import type { SimulationKind } from "../lock-primitives.ts";
+import { PRIMITIVE_NAMES } from "../lock-primitives.ts";
 import type { SimulateOptions } from "../options.ts";
-import { openThread, type RunOutcome, type Thread } from "../pool.ts";
-import type { SimulationKind } from "../primitives.ts";
-import { PRIMITIVE_NAMES } from "../primitives.ts";
 import type { RunOptions } from "../run-seed.ts";
+import { openThread, type RunOutcome, type Thread } from "../worker-thread-pool.ts";
 import { MUTANTS } from "./list/index.ts";
-import type { Mutant } from "./mutant.ts";
+import type { Mutant } from "./load-mutant.ts";
 
 /** Tests each mutant and prints the check that kills it. Returns false if any survive. */
 export async function simulateMutants(options: SimulateOptions): Promise<boolean> {

@@ -1,6 +1,6 @@
 import type { HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import type { Machine, Random, VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
-import type { ClientRecorder } from "../recorder.ts";
+import type { ClientRecorder } from "../history-recorder.ts";
 
 const MAX_DELAY_MS = 5000;
 const MAX_WRITES = 3;

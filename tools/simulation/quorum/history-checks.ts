@@ -6,8 +6,8 @@ import {
 } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedServer, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { FAULT_AFTERMATH_MS, NAMESPACE, PROMPT_RESPONSE_MS } from "../code-under-test.ts";
-import type { Recorder } from "../recorder.ts";
-import { parseStoredLock } from "../stored-lock.ts";
+import type { Recorder } from "../history-recorder.ts";
+import { parseStoredLock } from "../parse-stored-lock.ts";
 
 /** The `checkHistory` checks that need only client events. A quorum's waiter order is best effort. */
 const CHECKS = [

@@ -8,15 +8,15 @@ import {
   startSimulation,
 } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Store } from "../../../packages/sdk/core/index.ts";
-import { runClients } from "../clients.ts";
 import { type CodeUnderTest, NAMESPACE } from "../code-under-test.ts";
-import { toHistoryFault } from "../faults-in-history.ts";
-import { createRecorder, type Recorder } from "../recorder.ts";
+import { toHistoryFault } from "../fault-to-history-event.ts";
+import { createRecorder, type Recorder } from "../history-recorder.ts";
+import { runClients } from "../run-clients.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
-import { checkQuorum, watchGrants, watchLeftovers } from "./checks.ts";
-import { runFinalPhase } from "./final-phase.ts";
+import { createResource } from "./fenced-resource.ts";
+import { checkQuorum, watchGrants, watchLeftovers } from "./history-checks.ts";
 import { createQuorumImplementation } from "./lock-implementation.ts";
-import { createResource } from "./resource.ts";
+import { runFinalPhase } from "./post-fault-checks.ts";
 import { FAULT_FREE_MS, FAULTS_MS, generateScenario, maxRecoveryMs } from "./scenario.ts";
 
 /** Maximum time for all waits to finish after the faults, even behind abandoned holders that keep renewing. */

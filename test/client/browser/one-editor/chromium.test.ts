@@ -2,9 +2,9 @@ import type { Browser } from "puppeteer-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import type { AppProcess } from "../../../platforms/example-harness.ts";
-import { freeze, startRealChromium, visibilityOf } from "../../../support/real-browsers.ts";
-import { createUser, runHappyPath, startOneEditor, type Tab } from "./app.ts";
-import { startNetwork } from "./network.ts";
+import { freeze, startRealChromium, visibilityOf } from "../../../support/puppeteer-browsers.ts";
+import { createUser, runHappyPath, startOneEditor, type Tab } from "./app-driver.ts";
+import { startNetwork } from "./user-proxy.ts";
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)(
   "the example editor in Chromium",

@@ -1,7 +1,7 @@
 import { it } from "vitest";
 import { firefoxPath } from "../../../../scripts/system-packages.ts";
-import { startFirefox } from "../../../support/real-browsers.ts";
-import { runHappyPath, startOneEditor } from "./app.ts";
+import { startFirefox } from "../../../support/puppeteer-browsers.ts";
+import { runHappyPath, startOneEditor } from "./app-driver.ts";
 
 // `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.
 it.skipIf(firefoxPath() === null && !process.env.CI)(

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { expect, it, vi } from "vitest";
-import { writePageModules } from "../../../docs/page-modules.ts";
+import { writePageModules } from "../../../docs/write-snippet-modules.ts";
 
 const PAGE = new URL("../../../../docs/start/platforms/react.md", import.meta.url);
 const { write } = writePageModules([]);

@@ -1,6 +1,6 @@
 import { request as send } from "node:http";
 import { text as textOf } from "node:stream/consumers";
-import { serve } from "../../../support/serve.ts";
+import { serve } from "../../../support/http-server.ts";
 
 export type Network = Awaited<ReturnType<typeof startNetwork>>;
 

@@ -3,8 +3,8 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { type CloudflareContext, cloudflareCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { cronClient, throwing } from "../../client.ts";
-import { sleepUntil } from "../../schedule/time.ts";
+import { cronClient, throwing } from "../../client-helpers.ts";
+import { sleepUntil } from "../../schedule/virtual-time-helpers.ts";
 
 // Tests wrapping a Worker's existing `scheduled` handler.
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { fromEventBridge, withEventBridge } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { contextFor, SCHEDULE_ARN_PREFIX } from "./invocation.ts";
+import { contextFor, SCHEDULE_ARN_PREFIX } from "./invoke-lambda.ts";
 
 const ARN = `${SCHEDULE_ARN_PREFIX}default/report`;
 

@@ -2,7 +2,7 @@ import { Receiver } from "@upstash/qstash";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type QStashOptions, withQStash } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { BODY, digestOf, KEYS, type MessageOptions, ROUTE_URL, signedRequest } from "./message.ts";
+import { BODY, digestOf, KEYS, type MessageOptions, ROUTE_URL, signedRequest } from "./signed-request.ts";
 
 const NOW_S = 1_800_000_000;
 const CRON_SECRET = "0123456789abcdef";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type QStashOptions, withQStash } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { KEYS, signedRequest } from "./message.ts";
+import { KEYS, signedRequest } from "./signed-request.ts";
 
 const ORIGIN = "https://app.example";
 

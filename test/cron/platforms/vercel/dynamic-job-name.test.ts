@@ -3,8 +3,8 @@ import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platfo
 import { DAY_MS, HOUR_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { gate } from "../../../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { cronClient } from "../../client.ts";
-import { sleepUntil } from "../../schedule/time.ts";
+import { cronClient } from "../../client-helpers.ts";
+import { sleepUntil } from "../../schedule/virtual-time-helpers.ts";
 
 // Tests one route that runs multiple tasks as separate jobs.
 

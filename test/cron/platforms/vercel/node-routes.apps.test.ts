@@ -5,8 +5,8 @@ import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/event-order.ts";
-import { serve } from "../../../support/serve.ts";
-import { distantHour } from "../../../support/stall-tolerance.ts";
+import { serve } from "../../../support/http-server.ts";
+import { distantHour } from "../../../support/timing-tolerance.ts";
 
 // Tests `(req, res)` routes, as in the Next.js Pages Router, Vercel's api folder, and Express.
 

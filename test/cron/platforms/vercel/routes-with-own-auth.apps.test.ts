@@ -3,7 +3,7 @@ import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/event-order.ts";
-import { distantHour } from "../../../support/stall-tolerance.ts";
+import { distantHour } from "../../../support/timing-tolerance.ts";
 
 // Tests routes that do their own authentication and are also called by a second scheduler.
 

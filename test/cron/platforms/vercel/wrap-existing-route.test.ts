@@ -4,8 +4,8 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { answerFor, vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { cronClient, throwing } from "../../client.ts";
-import { sleepUntil } from "../../schedule/time.ts";
+import { cronClient, throwing } from "../../client-helpers.ts";
+import { sleepUntil } from "../../schedule/virtual-time-helpers.ts";
 
 // Tests wrapping an app's existing cron routes. node-routes.apps.test.ts covers `(req, res)` routes.
 

@@ -3,8 +3,14 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
 import { currentVersion, releases, type Version } from "../../../support/mixed-versions.ts";
-import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruptions.ts";
-import { beginRequest, JOB_COMMANDS, type StoppedCommand, TASK_COMMANDS, taskFactories } from "./requests.ts";
+import {
+  beginRequest,
+  JOB_COMMANDS,
+  type StoppedCommand,
+  TASK_COMMANDS,
+  taskFactories,
+} from "./commands-to-interrupt.ts";
+import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruption-checks.ts";
 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
 vi.setConfig({ testTimeout: 60_000 });

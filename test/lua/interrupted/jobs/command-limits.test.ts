@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { allJobs, cronClient } from "../../../cron/client.ts";
+import { allJobs, cronClient } from "../../../cron/client-helpers.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
-import { MAX_CALLS } from "./interruptions.ts";
+import { MAX_CALLS } from "./interruption-checks.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { CronCommands, Task } from "../../../../packages/sdk/cron/index.ts";
 import type { Fixture } from "../../../support/fixture.ts";
-import { beginRequest, finishRequest, OCCURRENCE, type StoppedCommand } from "./requests.ts";
+import { beginRequest, finishRequest, OCCURRENCE, type StoppedCommand } from "./commands-to-interrupt.ts";
 
 /** The command limit per script, regardless of data size. */
 export const MAX_CALLS = 60;

@@ -6,7 +6,7 @@ import {
   withdrawJobStartScript,
 } from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import type { Run } from "../../../../packages/sdk/cron/index.ts";
-import { cronClient, isBeginRequest, runsScript, throwing } from "../../../cron/client.ts";
+import { cronClient, isBeginRequest, runsScript, throwing } from "../../../cron/client-helpers.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 const occurrence = "first";

@@ -7,7 +7,7 @@ import {
   forgetScript,
   withdrawStartScript,
 } from "../../../../packages/sdk/once/commands/scripts.generated.ts";
-import { cronClient, runsScript, throwing } from "../../../cron/client.ts";
+import { cronClient, runsScript, throwing } from "../../../cron/client-helpers.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 const describeRun = ({ attempt, interrupted }: OnceRun) => ({ attempt, interrupted });

@@ -3,15 +3,15 @@ import { createRandom, type Random } from "../../../../packages/dev/testing/simu
 import type { Alert } from "../../../../packages/service/server/alerts/create-alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
 import { type AlertsFixture, MINUTE_MS, sleep, startAlertsFixture, WEBHOOK_URL } from "../fixture.ts";
-import { simulateOverlappingJob, simulateScheduledJob, simulateSerialJob } from "./jobs.ts";
-import { simulateLock } from "./locks.ts";
 import {
   type AlertSubject,
   findViolations,
   HOLD_THRESHOLD_MS,
   WAIT_THRESHOLD_MS,
   type WebhookMessage,
-} from "./model.ts";
+} from "./expected-alerts-model.ts";
+import { simulateOverlappingJob, simulateScheduledJob, simulateSerialJob } from "./simulate-jobs.ts";
+import { simulateLock } from "./simulate-locks.ts";
 
 const DAY_MS = 86_400_000;
 const PLAYED_MS = 150 * MINUTE_MS;

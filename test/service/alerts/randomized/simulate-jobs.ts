@@ -1,7 +1,7 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { CronRunOptions } from "../../../../packages/sdk/cron/index.ts";
 import { type AlertsFixture, MINUTE_MS, sleep } from "../fixture.ts";
-import { type AlertSubject, DELAY_MS, type Period, type ProblemPeriod } from "./model.ts";
+import { type AlertSubject, DELAY_MS, type Period, type ProblemPeriod } from "./expected-alerts-model.ts";
 
 const TTL_MS = 4 * MINUTE_MS;
 const SCHEDULE_INTERVAL_MS = 10 * MINUTE_MS;

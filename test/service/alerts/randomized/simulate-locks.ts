@@ -2,7 +2,13 @@ import { expect } from "vitest";
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
 import { type AlertsFixture, MINUTE_MS, sleep } from "../fixture.ts";
-import { type AlertSubject, DELAY_MS, HOLD_THRESHOLD_MS, type Period, WAIT_THRESHOLD_MS } from "./model.ts";
+import {
+  type AlertSubject,
+  DELAY_MS,
+  HOLD_THRESHOLD_MS,
+  type Period,
+  WAIT_THRESHOLD_MS,
+} from "./expected-alerts-model.ts";
 
 export type Kind = "mutex" | "semaphore" | "readwrite";
 

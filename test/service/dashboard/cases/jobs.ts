@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { waitPastHourBoundary } from "../../../support/stall-tolerance.ts";
+import { waitPastHourBoundary } from "../../../support/timing-tolerance.ts";
 import { type DashboardFixture, test, WAIT_OPTIONS } from "../fixture.ts";
 
 const HOUR = 3_600_000;

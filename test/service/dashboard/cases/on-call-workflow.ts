@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { test, WAIT_OPTIONS } from "../fixture.ts";
-import { mockIncident, STUCK_LOCK } from "../incident.ts";
+import { mockIncident, STUCK_LOCK } from "../mock-incident-responses.ts";
 
 const WIDTHS = [1440, 1024, 390];
 

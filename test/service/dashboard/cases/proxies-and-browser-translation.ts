@@ -2,7 +2,7 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { proxy as forward } from "hono/proxy";
 import { expect } from "vitest";
-import { serve } from "../../../support/serve.ts";
+import { serve } from "../../../support/http-server.ts";
 import { test } from "../fixture.ts";
 
 // Tests the dashboard behind proxies and in browsers that translate pages.

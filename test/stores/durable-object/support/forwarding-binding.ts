@@ -1,7 +1,7 @@
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
 import { versionHeaders } from "../../../../packages/sdk/stores/durable-object/wire-protocol.ts";
-import type { Runtime } from "./runtime.ts";
 import { type Call, type CallOutcome, type SerializedResponse, SOCKET_MARKER } from "./worker-messages.ts";
+import type { Runtime } from "./workerd-process.ts";
 
 // A Durable Object binding for Node. The test Worker forwards calls and sockets to the real object, so the shared store
 // suites run unmodified and their clients survive when workerd is killed.

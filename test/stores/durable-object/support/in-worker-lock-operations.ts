@@ -4,7 +4,7 @@ import {
   durableObjectStore,
   type HoldfastBinding,
 } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { callEach } from "./module-scope.ts";
+import { callEach } from "./module-scope-clients.ts";
 import { hold, type ObservedLease } from "./observed-lease.ts";
 
 export type InWorkerMethods = ReturnType<typeof inWorkerMethods>;

@@ -6,10 +6,10 @@ import {
   NAMESPACE,
   type StorePair,
   withSubscriptions,
-} from "../../memory/differential/store-pair.ts";
-import { markerEvents } from "./binding.ts";
-import { objectControls, objectStore, START_MS } from "./object.ts";
-import type { Runtime } from "./runtime.ts";
+} from "../../memory/differential/memory-and-redis-stores.ts";
+import { markerEvents } from "./forwarding-binding.ts";
+import { objectControls, objectStore, START_MS } from "./object-helpers.ts";
+import type { Runtime } from "./workerd-process.ts";
 
 let objectCount = 0;
 

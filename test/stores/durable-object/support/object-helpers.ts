@@ -1,10 +1,10 @@
 import { expect, vi } from "vitest";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { durableObjectStore } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { callObject, type ForwardingOptions, forwardingBinding } from "./binding.ts";
-import type { InWorkerMethods } from "./in-worker.ts";
-import type { Runtime } from "./runtime.ts";
-import type { WatchedObject, WatchMethod } from "./watched-object.ts";
+import { callObject, type ForwardingOptions, forwardingBinding } from "./forwarding-binding.ts";
+import type { InWorkerMethods } from "./in-worker-lock-operations.ts";
+import type { WatchedObject, WatchMethod } from "./instrumented-object.ts";
+import type { Runtime } from "./workerd-process.ts";
 
 /** Start time for frozen clocks, far enough ahead that alarms never fire automatically. */
 export const START_MS = Date.UTC(2100, 0, 1);
@@ -17,7 +17,7 @@ export function objectStore(runtime: Runtime, forwarding?: ForwardingOptions): S
   return durableObjectStore(forwardingBinding(runtime, forwarding));
 }
 
-/** Calls an `in-worker.ts` method in a separate request. */
+/** Calls an `in-worker-lock-operations.ts` method in a separate request. */
 export function callInWorker<Method extends keyof InWorkerMethods>(
   runtime: Runtime,
   method: Method,

@@ -1,12 +1,12 @@
-// The test Worker. It forwards calls and sockets from `binding.ts` and runs `in-worker.ts`.
+// The test Worker. It forwards calls and sockets from `forwarding-binding.ts` and runs `in-worker-lock-operations.ts`.
 // @ts-expect-error Only workerd has this module, with the flag `unsafe_module`.
 import unsafe from "workerd:unsafe";
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { type InWorkerMethods, inWorkerMethods } from "./in-worker.ts";
+import { type InWorkerMethods, inWorkerMethods } from "./in-worker-lock-operations.ts";
 import { type Call, type CallOutcome, type SerializedResponse, WATCH_URL } from "./worker-messages.ts";
 
-export { WatchedObject } from "./watched-object.ts";
-export { Counter, WithoutFetch, WithoutSqlite } from "./wrong-classes.ts";
+export { WatchedObject } from "./instrumented-object.ts";
+export { Counter, WithoutFetch, WithoutSqlite } from "./wrongly-bound-classes.ts";
 
 type Method = (...args: readonly unknown[]) => Promise<unknown>;
 

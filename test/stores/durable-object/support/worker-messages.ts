@@ -1,8 +1,8 @@
 // JSON messages between the tests and their Worker.
 
-/** A request to an object, or a call to a `WatchedObject` or `in-worker.ts` method. */
+/** A request to an object, or a call to a `WatchedObject` or `in-worker-lock-operations.ts` method. */
 export interface Call {
-  /** The object's name. Omit it to call an `in-worker.ts` method. */
+  /** The object's name. Omit it to call an `in-worker-lock-operations.ts` method. */
   readonly object?: string;
   readonly method: string;
   readonly args: readonly unknown[];

@@ -9,11 +9,11 @@ import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll } from "vitest";
 import { startReaper } from "../../../../packages/dev/testing/node/redis-process.ts";
-import { bundleApp } from "../../../support/bundle.ts";
+import { bundleApp } from "../../../support/bundle-app.ts";
 
 // These tests start workerd directly because Miniflare hides the process and restarts it automatically.
 
-/** A workerd process that runs `worker.ts` and stores its objects' SQLite files on disk. */
+/** A workerd process that runs `worker-entry.ts` and stores its objects' SQLite files on disk. */
 export interface Runtime {
   /** Changes with each restart. */
   url(): string;
@@ -66,7 +66,7 @@ export function withRuntime(): Runtime {
 
 async function startRuntime(): Promise<Runtime & AsyncDisposable> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-object-"));
-  const worker = await bundleApp(fileURLToPath(new URL("worker.ts", import.meta.url)));
+  const worker = await bundleApp(fileURLToPath(new URL("worker-entry.ts", import.meta.url)));
   await writeFile(join(folder, "worker.js"), worker);
   await writeFile(join(folder, "config.capnp"), CONFIG);
   await mkdir(join(folder, "storage"));

@@ -14,9 +14,9 @@ import {
   isWaiterAbsent,
   listActiveWaiters,
 } from "../../../../packages/sdk/stores/memory/lock/waiter-queue.ts";
-import { MismatchError } from "./compare.ts";
-import type { LockSequenceState } from "./locks/sequence-state.ts";
-import { NAMESPACE, type StorePair } from "./store-pair.ts";
+import { MismatchError } from "./compare-stores.ts";
+import type { LockSequenceState } from "./locks/operation-sequence-state.ts";
+import { NAMESPACE, type StorePair } from "./memory-and-redis-stores.ts";
 
 // The allowed differences between the Lua scripts and the memory store. Everything else must match.
 

@@ -1,8 +1,8 @@
-import type { CommandSuite } from "./compare.ts";
-import { isFirstSuite } from "./first.ts";
-import { guardSuite } from "./guard.ts";
-import { jobs, once } from "./jobs/generate.ts";
-import { lockSuite } from "./locks/generate.ts";
+import type { CommandSuite } from "./compare-stores.ts";
+import { guardSuite } from "./guard-suite.ts";
+import { isFirstSuite } from "./is-first-suite.ts";
+import { jobs, once } from "./jobs/generate-operations.ts";
+import { lockSuite } from "./locks/generate-operations.ts";
 
 export const SUITES: Readonly<Record<string, CommandSuite<unknown>>> = {
   "mutexes and update": lockSuite("mutex"),

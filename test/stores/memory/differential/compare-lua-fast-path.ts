@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto";
 import type { Reply, Script } from "../../../../packages/sdk/core/index.ts";
-import { createLinker } from "../../../../scripts/lua/link.ts";
+import { createLinker } from "../../../../scripts/lua/linker.ts";
 import {
   FOLDERS,
   listScripts,
   pathOfModule,
   type ReadFile,
   readFile,
-} from "../../../../scripts/lua/sources.ts";
-import { MismatchError } from "./compare.ts";
-import { type RedisStorePair, startStorePair } from "./store-pair.ts";
+} from "../../../../scripts/lua/source-files.ts";
+import { MismatchError } from "./compare-stores.ts";
+import { type RedisStorePair, startStorePair } from "./memory-and-redis-stores.ts";
 
 // Runs each script on two servers, with and without its fast path. Both must issue identical commands in the same order
 // and return the same reply, so they leave the same bytes and TTLs wherever they're interrupted.

@@ -1,10 +1,10 @@
 import { inspect, isDeepStrictEqual } from "node:util";
 import { createRandom, type Random } from "../../../../packages/dev/testing/seeded-random.ts";
 import { HoldfastError } from "../../../../packages/sdk/core/index.ts";
-import type { ComparedStore, StorePair } from "./store-pair.ts";
+import type { ComparedStore, StorePair } from "./memory-and-redis-stores.ts";
 
 // A differential test that sends the same requests to the memory store and the Lua scripts on a real server, then
-// compares everything a client can observe. `differences.ts` lists the allowed differences.
+// compares everything a client can observe. `allowed-differences.ts` lists the allowed differences.
 
 /** A request, a stream opening, or a clock advance. Repeating a move simulates a network duplicate. */
 export interface Operation<State> {

@@ -11,8 +11,8 @@ import {
   pickClockAdvance,
   pickWeighted,
   sendToBoth,
-} from "./compare.ts";
-import type { StorePair } from "./store-pair.ts";
+} from "./compare-stores.ts";
+import type { StorePair } from "./memory-and-redis-stores.ts";
 
 const KEYS = ["cart", "balance"];
 const WRITERS = ["first", "second", "third"];

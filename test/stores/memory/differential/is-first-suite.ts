@@ -7,8 +7,8 @@ import {
   pickClockAdvance,
   pickWeighted,
   sendToBoth,
-} from "./compare.ts";
-import { NAMESPACE, type StorePair } from "./store-pair.ts";
+} from "./compare-stores.ts";
+import { NAMESPACE, type StorePair } from "./memory-and-redis-stores.ts";
 
 const KEYS = ["poll", "{poll}", "a mail"];
 

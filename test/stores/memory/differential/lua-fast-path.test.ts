@@ -4,11 +4,11 @@ import * as scripts from "../../../../packages/sdk/core/commands/scripts.generat
 import type { Script } from "../../../../packages/sdk/core/index.ts";
 import * as ofCron from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import * as ofOnce from "../../../../packages/sdk/once/commands/scripts.generated.ts";
-import { readFile } from "../../../../scripts/lua/sources.ts";
+import { readFile } from "../../../../scripts/lua/source-files.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
-import { type FastPathPair, replaceOnce, startFastPathPair } from "./fast-path-pair.ts";
+import { type FastPathPair, replaceOnce, startFastPathPair } from "./compare-lua-fast-path.ts";
 
-// The differential test (seeds.ts) compares the fast and general paths in every state it reaches. This file adds edge
+// The differential test (register-seed-tests.ts) compares the fast and general paths in every state it reaches. This file adds edge
 // cases that random moves rarely hit and records that only other versions write. Each differs from a plain record in
 // one field.
 

@@ -1,3 +1,3 @@
-import { compareSeeds } from "./seeds.ts";
+import { compareSeeds } from "./register-seed-tests.ts";
 
 compareSeeds(50, 250, { mustReachAll: true });

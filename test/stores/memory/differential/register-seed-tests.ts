@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from "vitest";
-import { compareStores } from "./compare.ts";
-import { startFastPathPair } from "./fast-path-pair.ts";
-import type { StorePair } from "./store-pair.ts";
-import { SUITES } from "./suites.ts";
+import { SUITES } from "./command-suites.ts";
+import { startFastPathPair } from "./compare-lua-fast-path.ts";
+import { compareStores } from "./compare-stores.ts";
+import type { StorePair } from "./memory-and-redis-stores.ts";
 
 /**
  * Registers a differential test per subject. Scripts with a fast path also run without it in every state reached. Set

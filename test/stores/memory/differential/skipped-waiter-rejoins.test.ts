@@ -2,7 +2,12 @@ import { expect, it } from "vitest";
 import { type Target, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/attempt-types.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
-import { type ComparedStore, NAMESPACE, type RedisStorePair, startStorePair } from "./store-pair.ts";
+import {
+  type ComparedStore,
+  NAMESPACE,
+  type RedisStorePair,
+  startStorePair,
+} from "./memory-and-redis-stores.ts";
 
 const CLAIM_MS = 2000;
 const GRANTED = { status: "granted", remainingMs: 60_000 };

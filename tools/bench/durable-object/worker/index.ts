@@ -1,7 +1,7 @@
 import { createLocks } from "holdfast";
 import { cloudflareCron } from "holdfast/cron/platforms";
 import { createOnce } from "holdfast/once";
-import { sleep, type WaitUntil } from "../../edge/workers/worker.ts";
+import { sleep, type WaitUntil } from "../../edge/workers/create-worker.ts";
 import { METER_URL } from "./metered-object.ts";
 import { type Connection, connect, type Env, type StoreName } from "./stores.ts";
 

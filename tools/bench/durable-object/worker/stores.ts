@@ -1,6 +1,6 @@
 import { restStore, type Store } from "holdfast";
 import { durableObjectStore } from "holdfast/durable-object";
-import { type Database, sleep } from "../../edge/workers/worker.ts";
+import { type Database, sleep } from "../../edge/workers/create-worker.ts";
 
 export type StoreName = "Redis" | "Durable Object";
 

@@ -1,5 +1,5 @@
 import { cloudflareCron } from "holdfast/cron/platforms";
-import { createSingleCallWorker } from "./worker.ts";
+import { createSingleCallWorker } from "./create-worker.ts";
 
 let runs = 0;
 const scheduled = cloudflareCron("poll", () => runs++);

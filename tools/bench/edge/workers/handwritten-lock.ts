@@ -1,4 +1,4 @@
-import { createWorker, POLL_MS, post, sleep, TTL_MS } from "./worker.ts";
+import { createWorker, POLL_MS, post, sleep, TTL_MS } from "./create-worker.ts";
 
 // A handwritten lock: SET NX and compare-and-delete over `fetch`. Like Holdfast, it releases in the background and
 // piggybacks reads on the acquire and writes on the release. It has no queue, renewal, retries, or timeouts.

@@ -1,6 +1,6 @@
 import { createMutexes, restStore } from "holdfast/mutex";
 import { createOnce } from "holdfast/once";
-import { createWorker, TTL_MS } from "./worker.ts";
+import { createWorker, TTL_MS } from "./create-worker.ts";
 
 const WAIT_OPTIONS = { ttlMs: TTL_MS, waitMs: 60_000 };
 

@@ -1,5 +1,5 @@
 import { createOnce } from "holdfast/once";
-import { createSingleCallWorker } from "./worker.ts";
+import { createSingleCallWorker } from "./create-worker.ts";
 
 export default createSingleCallWorker(async (key, env, ctx) => {
   const once = createOnce({ env, waitUntil: (promise) => ctx.waitUntil(promise) });

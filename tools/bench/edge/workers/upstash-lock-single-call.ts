@@ -1,6 +1,6 @@
 import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
-import { createSingleCallWorker, TTL_MS } from "./worker.ts";
+import { createSingleCallWorker, TTL_MS } from "./create-worker.ts";
 
 export default createSingleCallWorker(async (id, { url, token }) => {
   // The same class at runtime, but each entry point declares its own type.

@@ -1,6 +1,6 @@
 import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
-import { createWorker, POLL_MS, sleep, TTL_MS } from "./worker.ts";
+import { createWorker, POLL_MS, sleep, TTL_MS } from "./create-worker.ts";
 
 // Releases in the background, like Holdfast. However, @upstash/lock can't piggyback reads or writes on lock requests.
 

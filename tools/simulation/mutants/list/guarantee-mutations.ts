@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs where a lease reports its state accurately, but the caller doesn't get what it requested. */
 export const GUARANTEE_MUTATIONS: MutationsByFile = {

@@ -1,12 +1,12 @@
-import type { Mutant, Mutation, MutationsByFile } from "../mutant.ts";
-import { CLIENT_MUTATIONS } from "./client.ts";
-import { FAST_PATH_MUTATIONS } from "./fast-path.ts";
-import { GUARANTEE_MUTATIONS } from "./guarantees.ts";
-import { JOB_MUTATIONS } from "./jobs.ts";
-import { QUORUM_MUTATIONS } from "./quorum.ts";
-import { SCRIPT_MUTATIONS } from "./scripts.ts";
-import { UPDATE_MUTATIONS } from "./updates.ts";
-import { WAITING_MUTATIONS } from "./waiting.ts";
+import type { Mutant, Mutation, MutationsByFile } from "../load-mutant.ts";
+import { GUARANTEE_MUTATIONS } from "./guarantee-mutations.ts";
+import { JOB_MUTATIONS } from "./job-mutations.ts";
+import { SCRIPT_MUTATIONS } from "./lease-script-mutations.ts";
+import { FAST_PATH_MUTATIONS } from "./mutex-fast-path-mutations.ts";
+import { QUORUM_MUTATIONS } from "./quorum-mutations.ts";
+import { CLIENT_MUTATIONS } from "./sdk-mutations.ts";
+import { UPDATE_MUTATIONS } from "./update-mutations.ts";
+import { WAITING_MUTATIONS } from "./wait-queue-mutations.ts";
 
 export const MUTANTS: readonly Mutant[] = [
   ...toMutants(SCRIPT_MUTATIONS),

@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in jobs and `once`. */
 export const JOB_MUTATIONS: MutationsByFile = {

@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in the scripts that grant, convert, and end leases. */
 export const SCRIPT_MUTATIONS: MutationsByFile = {

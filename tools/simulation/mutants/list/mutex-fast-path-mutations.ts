@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in the fast path for mutexes without waiters. */
 export const FAST_PATH_MUTATIONS: MutationsByFile = {

@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in the quorum protocol. */
 export const QUORUM_MUTATIONS: MutationsByFile = {

@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** SDK bugs in timekeeping, transport, waiting, and lease state. */
 export const CLIENT_MUTATIONS: MutationsByFile = {

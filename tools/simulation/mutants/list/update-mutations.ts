@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in background releases and in commands piggybacked on an acquire or release. */
 export const UPDATE_MUTATIONS: MutationsByFile = {

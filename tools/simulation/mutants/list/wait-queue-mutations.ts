@@ -1,4 +1,4 @@
-import type { MutationsByFile } from "../mutant.ts";
+import type { MutationsByFile } from "../load-mutant.ts";
 
 /** Bugs in the scripts that pass a lock to the next waiter. */
 export const WAITING_MUTATIONS: MutationsByFile = {

@@ -3,7 +3,7 @@
 -- nothing, and the general path reuses the record and time read here.
 --
 -- Both paths must send the same commands and return the same reply
--- (test/stores/memory/differential/fast-path-pair.ts).
+-- (test/stores/memory/differential/compare-lua-fast-path.ts).
 local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')

@@ -22,15 +22,15 @@ import { historiesTable } from "../../../../../packages/sdk/stores/memory/jobs/r
 import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task-state.ts";
 import { findHolder } from "../../../../../packages/sdk/stores/memory/lock/holders.ts";
 import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
-import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableJobReply,
   comparableTasks,
   deleteOnServer,
   JOB_PAUSE_MS,
   SCHEDULE_GRACE_MS,
-} from "../differences.ts";
-import { NAMESPACE, type StorePair } from "../store-pair.ts";
+} from "../allowed-differences.ts";
+import { assertSame, sendToBoth } from "../compare-stores.ts";
+import { NAMESPACE, type StorePair } from "../memory-and-redis-stores.ts";
 
 export const JOB = "report";
 
@@ -95,7 +95,7 @@ export class JobSequenceState {
     assertSame("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
   }
 
-  /** Whether a lease has ended and its lock, though still in use, no longer tracks it. See `differences.ts`. */
+  /** Whether a lease has ended and its lock, though still in use, no longer tracks it. See `allowed-differences.ts`. */
   isUntrackedRetry(name: string, id: string): boolean {
     const lock = findLock(this.sides.step(), name);
     return lock !== undefined && this.fences.has(id) && !findHolder(lock, id) && !lock.outcomes.has(id);

@@ -1,8 +1,8 @@
 import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
 import { chooseLockName } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import type { Operation } from "../compare.ts";
-import { JOB, type JobSequenceState } from "./sequence-state.ts";
+import type { Operation } from "../compare-stores.ts";
+import { JOB, type JobSequenceState } from "./operation-sequence-state.ts";
 
 export type JobOperation = Operation<JobSequenceState>;
 

@@ -1,8 +1,13 @@
-import { findAmbiguousWaiter, firstLiveWaiter, MIN_BATCH_SIZE, RESIZE_PAUSE_MS } from "../differences.ts";
+import {
+  findAmbiguousWaiter,
+  firstLiveWaiter,
+  MIN_BATCH_SIZE,
+  RESIZE_PAUSE_MS,
+} from "../allowed-differences.ts";
+import { LOCK_NAMES, type LockSequenceState } from "./operation-sequence-state.ts";
 import type { LockOperation } from "./operations.ts";
-import { LOCK_NAMES, type LockSequenceState } from "./sequence-state.ts";
 
-/** Advances the clock. `differences.ts` explains the steps before and after. */
+/** Advances the clock. `allowed-differences.ts` explains the steps before and after. */
 export function advanceTime(ms: number): LockOperation {
   return {
     text: `${ms} ms pass`,

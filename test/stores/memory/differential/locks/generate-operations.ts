@@ -1,13 +1,13 @@
 import type { Random } from "../../../../../packages/dev/testing/seeded-random.ts";
 import type { LockKind } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
 import { latchChannel } from "../../../../../packages/sdk/core/commands/notification-channels.ts";
-import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare.ts";
+import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare-stores.ts";
 import { advanceTime, withPause } from "./advance-time.ts";
+import { LOCK_NAMES, LockSequenceState, type RareState } from "./operation-sequence-state.ts";
 import type { Attempt, LockOperation } from "./operations.ts";
 import * as moves from "./operations.ts";
 import { CHANNELS, RequestGenerator } from "./request-generator.ts";
-import { LOCK_NAMES, LockSequenceState, type RareState } from "./sequence-state.ts";
-import { acquireAndRead, writeAndRelease } from "./update.ts";
+import { acquireAndRead, writeAndRelease } from "./update-operations.ts";
 
 type Kind = LockKind | "latch";
 

@@ -9,7 +9,6 @@ import {
   type Waiter,
 } from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
 import { listActiveWaiters } from "../../../../../packages/sdk/stores/memory/lock/waiter-queue.ts";
-import { assertSame, sendToBoth } from "../compare.ts";
 import {
   comparableReply,
   comparableSummary,
@@ -17,8 +16,9 @@ import {
   finishBatches,
   isComparedMessage,
   MIN_BATCH_SIZE,
-} from "../differences.ts";
-import { type ComparedStore, NAMESPACE, type StorePair } from "../store-pair.ts";
+} from "../allowed-differences.ts";
+import { assertSame, sendToBoth } from "../compare-stores.ts";
+import { type ComparedStore, NAMESPACE, type StorePair } from "../memory-and-redis-stores.ts";
 
 export const LOCK_NAMES = ["a", "b"];
 

@@ -5,9 +5,9 @@ import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-co
 import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";
 import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
 import type { LockRequest } from "../../../../../packages/sdk/stores/memory/lock/lock-state.ts";
-import type { Operation } from "../compare.ts";
-import { isUntrackedRetry, returnsToEmptyQueue } from "../differences.ts";
-import type { LockSequenceState } from "./sequence-state.ts";
+import { isUntrackedRetry, returnsToEmptyQueue } from "../allowed-differences.ts";
+import type { Operation } from "../compare-stores.ts";
+import type { LockSequenceState } from "./operation-sequence-state.ts";
 
 export type LockOperation = Operation<LockSequenceState>;
 

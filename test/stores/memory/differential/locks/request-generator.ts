@@ -8,10 +8,10 @@ import {
 } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
-import { pickWeighted } from "../compare.ts";
+import { pickWeighted } from "../compare-stores.ts";
+import { LOCK_NAMES } from "./operation-sequence-state.ts";
 import type { Attempt } from "./operations.ts";
-import { LOCK_NAMES } from "./sequence-state.ts";
-import type { GeneratedWrite } from "./update.ts";
+import type { GeneratedWrite } from "./update-operations.ts";
 
 export const CHANNELS = ["wake:1", "wake:2", "wake:3", "wake:4"];
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
 import type { ValueSnapshot } from "../../../../../packages/sdk/core/commands/update-value-commands.ts";
 import { valuesTable } from "../../../../../packages/sdk/stores/memory/guard-command.ts";
-import { assertSame } from "../compare.ts";
+import { assertSame } from "../compare-stores.ts";
 import { type Attempt, acquire, acquireRequest, type LockOperation, request } from "./operations.ts";
 
 /** An update uses its lock name as the key. */
