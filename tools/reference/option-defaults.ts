@@ -31,7 +31,7 @@ function findFallback(
       options: checker.getSymbolAtLocation(node.left)?.declarations?.flatMap(resolveOption) ?? [],
       fallback: node.right,
     };
-  // checkReleaseMode(options.release), with checkReleaseMode(given = "await")
+  // checkReleaseMode(options.release), with checkReleaseMode(value = "await")
   if (ts.isPropertyAccessExpression(node) && ts.isCallExpression(node.parent)) {
     const call = node.parent;
     const callee = checker.getSymbolAtLocation(call.expression);
@@ -40,10 +40,13 @@ function findFallback(
     const fallback = parameters[call.arguments.indexOf(node)]?.initializer;
     return fallback && { options: checker.getSymbolAtLocation(node)?.declarations ?? [], fallback };
   }
-  // A schema next to the type: keyCacheMs = z.int().default(30_000)
+  // A schema next to the type: keyCacheMsSchema = z.int().default(30_000)
   if (ts.isCallExpression(node) && node.expression.getText().endsWith(".default")) {
     const name = ts.getNameOfDeclaration(node.parent as ts.Declaration)?.getText() ?? "";
-    return { options: fieldsNamed(name, node.getSourceFile()), fallback: node.arguments[0] };
+    return {
+      options: fieldsNamed(name.replace(/Schema$/, ""), node.getSourceFile()),
+      fallback: node.arguments[0],
+    };
   }
   // A table next to the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (value = 30_000) => … }
   const entry = ts.isPropertyAssignment(node) || ts.isMethodDeclaration(node) ? node : undefined;
