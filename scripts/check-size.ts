@@ -21,7 +21,8 @@ const SIZE_LIMITS = {
 const MAX_DASHBOARD_BYTES = 80_000;
 const COSTS_PAGE = "docs/concepts/costs.md";
 /**
- * How far the sizes in `COSTS_PAGE` can be off. The page states this tolerance, so small changes don't require editing it.
+ * How far the sizes in `COSTS_PAGE` can be off. The page states this tolerance, so small changes don't require editing
+ * it.
  */
 const PAGE_TOLERANCE = 0.05;
 

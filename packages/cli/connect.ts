@@ -138,8 +138,8 @@ export function resolveDatabase(env: Environment): { rest?: [string, string]; re
       `${rest.names.url} must start with https://. For a TCP (redis://) URL, use HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
-  // `loadEnvironment` doesn't validate `UPSTASH_REDIS_URL` and similar variables, because they may be meant for something
-  // else. Validate them now that Holdfast is using them.
+  // `loadEnvironment` doesn't validate `UPSTASH_REDIS_URL` and similar variables, because they may be meant for
+  // something else. Validate them now that Holdfast is using them.
   return {
     rest: [
       checkConnectionValue(rest.names.url, rest.url),

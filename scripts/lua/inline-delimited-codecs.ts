@@ -2,8 +2,8 @@ import luaparse, { type Expression, type Node, type Statement } from "luaparse";
 import { rangeOf } from "./resolve-names.ts";
 
 // A form is a Lua table that lists the fields of a delimited string. Using a form as written has two costs:
-// `Form.decode` and `Form.encode` (lib/delimited.lua) loop over its fields, and a script rebuilds the table on every run. To
-// avoid both, each form is compiled into a decode function and an encode function that have no loops.
+// `Form.decode` and `Form.encode` (lib/delimited.lua) loop over its fields, and a script rebuilds the table on every
+// run. To avoid both, each form is compiled into a decode function and an encode function that have no loops.
 
 interface Field {
   readonly name: string;

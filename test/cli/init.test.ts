@@ -5,7 +5,8 @@ import { dirname, join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { planWorkerProject } from "../../packages/cli/scaffold-worker-project.ts";
 
-// Tests `holdfast init` in nonempty folders. test/package/install/init-worker-project.test.ts runs the generated project.
+// Tests `holdfast init` in nonempty folders. test/package/install/init-worker-project.test.ts runs the generated
+// project.
 
 const INSTALLED = JSON.stringify({ dependencies: { holdfast: "file:holdfast.tgz" } });
 

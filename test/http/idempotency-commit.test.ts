@@ -8,7 +8,8 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { currentVersion, storeOf } from "../support/mixed-versions.ts";
 import { headersForAnn } from "./payment-app.ts";
 
-// Tests `commit()` and nested wrappers with fetch handlers. See adapters/idempotency-commit.test.ts for other frameworks.
+// Tests `commit()` and nested wrappers with fetch handlers. See adapters/idempotency-commit.test.ts for other
+// frameworks.
 
 type Route = (request: Request) => Promise<Response>;
 type Options = IdempotentOptions<[Request]>;

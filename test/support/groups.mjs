@@ -42,8 +42,8 @@ export const GROUPS = {
     time: "virtual",
   },
   /**
-   * Real-time tests on a real server: every guarantee, waiting, and one file per locking API. `quick` also runs these in
-   * virtual time, except for the `*-process.test.ts` files, which belong here whatever their folder.
+   * Real-time tests on a real server: every guarantee, waiting, and one file per locking API. `quick` also runs these
+   * in virtual time, except for the `*-process.test.ts` files, which belong here whatever their folder.
    */
   timed: {
     folders: ["test/core/waiting", "test/guarantees"],

@@ -30,8 +30,8 @@ export const currentVersion: Version = {
 };
 
 /**
- * Prerelease 2 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it would
- * on Redis and Valkey.
+ * Prerelease 2 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it
+ * would on Redis and Valkey.
  */
 function withoutKeyLocking(releasedCore: Version["core"]): Version["core"] {
   const restStore: typeof core.restStore = (options) => {

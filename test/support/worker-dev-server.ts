@@ -13,8 +13,8 @@ interface WorkerDevOptions {
 }
 
 /**
- * Runs `npm run dev` in a Worker project and calls `callback` once the service is healthy. Then simulates Ctrl-C and expects
- * the Worker and its database to exit.
+ * Runs `npm run dev` in a Worker project and calls `callback` once the service is healthy. Then simulates Ctrl-C and
+ * expects the Worker and its database to exit.
  */
 export async function withWorkerDev(
   folder: string,

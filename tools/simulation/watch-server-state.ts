@@ -38,7 +38,9 @@ export function watchServer(
   const lastContents = new Map<string, string>();
   const reportedKeys = new Set<string>();
 
-  /** `replies` are the results of `readCommandsFor(key)`. `args` and `byDuplicate` describe the script that just ran. */
+  /**
+   * `replies` are the results of `readCommandsFor(key)`. `args` and `byDuplicate` describe the script that just ran.
+   */
   function recordLockState(
     key: string,
     replies: readonly ServerReply[],

@@ -101,8 +101,8 @@ function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: numb
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
-    // `signalAllProcesses` searches for descendants, which is slow on a busy machine. So start this timer before sending
-    // SIGTERM, and when it fires, kill the command itself before searching.
+    // `signalAllProcesses` searches for descendants, which is slow on a busy machine. So start this timer before
+    // sending SIGTERM, and when it fires, kill the command itself before searching.
     timer = setTimeout(() => {
       child.send("SIGKILL");
       signalAllProcesses(child, "SIGKILL", "all");

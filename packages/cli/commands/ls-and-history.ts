@@ -102,8 +102,8 @@ function parseWatchInterval(text: string): number {
 }
 
 /**
- * Prints the result of `readResult` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch` prints
- * one line per result.
+ * Prints the result of `readResult` once, or repeatedly with `--watch`. JSON is pretty-printed, except that `--watch`
+ * prints one line per result.
  */
 export async function printOrWatch<T>(
   { json = false, watch }: OutputOptions,

@@ -25,8 +25,8 @@ export async function readCallerIdentity(): Promise<string> {
 }
 
 async function promptHidden(): Promise<string> {
-  // Without `output`, readline doesn't echo the input. Call `promptLine` before printing the prompt, so that the terminal's
-  // own echo is already off when the user starts typing.
+  // Without `output`, readline doesn't echo the input. Call `promptLine` before printing the prompt, so that the
+  // terminal's own echo is already off when the user starts typing.
   const answer = promptLine("", { terminal: true });
   process.stderr.write("Caller (full Authorization header, or your scope function's result): ");
   return answer.finally(() => process.stderr.write("\n"));

@@ -102,8 +102,8 @@ export function sleep(
 }
 
 /**
- * Resolves to the result of `promise`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on abort.
- * Doesn't cancel `promise`.
+ * Resolves to the result of `promise`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on
+ * abort. Doesn't cancel `promise`.
  */
 export function raceTimeout<T>(
   clock: Clock,

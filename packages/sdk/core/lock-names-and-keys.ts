@@ -7,8 +7,8 @@ import { invalid } from "./errors.ts";
  */
 const UNSAFE_CHARS = /[%{}\s\p{Cc}\p{Cs}]/gu;
 /**
- * Matches names that need no escaping, so they can skip `UNSAFE_CHARS`. That regex is slower than building the rest of the
- * key.
+ * Matches names that need no escaping, so they can skip `UNSAFE_CHARS`. That regex is slower than building the rest of
+ * the key.
  */
 const SAFE_NAME = /^[\w.:/-]*$/;
 

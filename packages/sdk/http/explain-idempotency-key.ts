@@ -7,8 +7,8 @@ import { mayBeRequestKey, type ResponseSummary, summarizeResponse } from "./resp
 import { replayResponse, type StoredResponse, TOO_LARGE_RESPONSE } from "./stored-response.ts";
 
 // Describes a key for the CLI and dashboard. The key's `once` state isn't enough, because `once` reports success as
-// soon as anything is stored, even an interruption marker. So this module also calls `replayResponse` to see what a retry would
-// get.
+// soon as anything is stored, even an interruption marker. So this module also calls `replayResponse` to see what a
+// retry would get.
 
 export interface ExplainedKey extends KeyReport {
   /** What the next call gets, in complete sentences. */

@@ -4,8 +4,8 @@
 const MISSING_VALUE_PATTERN = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
 
 /**
- * A quick check for these strings usually avoids compiling `MISSING_VALUE_PATTERN`, which takes milliseconds of a Worker's CPU
- * time.
+ * A quick check for these strings usually avoids compiling `MISSING_VALUE_PATTERN`, which takes milliseconds of a
+ * Worker's CPU time.
  */
 const MISSING_VALUE_MARKERS = ["null", "undefined", "NaN", "[object "];
 

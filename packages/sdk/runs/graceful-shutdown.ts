@@ -49,8 +49,8 @@ export interface InFlightRuns {
 }
 
 /**
- * @param ownedLocksClient - The locks client, if this client created it. `close()` then closes that client too. If this is
- * `undefined`, `close()` ends only the leases of this client's runs.
+ * @param ownedLocksClient - The locks client, if this client created it. `close()` then closes that client too. If this
+ * is `undefined`, `close()` ends only the leases of this client's runs.
  */
 export function createInFlightRuns(
   apiName: string,

@@ -17,8 +17,8 @@ export function requestLock(
   const lock = context.locks.readWrite(internalLockName);
   const lockForMode = mode === "shared" ? lock.read : lock.write;
   /**
-   * Cancels the wait in the store. When the caller's signal aborts, `leaveQueue` aborts this controller, but only after the
-   * manager's earlier tasks have finished.
+   * Cancels the wait in the store. When the caller's signal aborts, `leaveQueue` aborts this controller, but only after
+   * the manager's earlier tasks have finished.
    */
   const waitController = new AbortController();
   const deferredResult = createDeferred<unknown>();

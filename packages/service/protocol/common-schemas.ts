@@ -48,8 +48,8 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
 /**
- * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `prefixPattern`. If the
- * regex `alternativePattern` is given, a cursor can match that instead.
+ * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `prefixPattern`. If
+ * the regex `alternativePattern` is given, a cursor can match that instead.
  */
 const cursorSchema = (prefixPattern = "", alternativePattern = "") => {
   const pattern = new RegExp(

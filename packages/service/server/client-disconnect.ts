@@ -2,8 +2,8 @@
  * Aborts `streamController` when the client disconnects.
  *
  * A response stream outlives its handler. In Node, a `Request`'s signal never aborts once the request is
- * garbage-collected, so keeping the signal isn't enough. The listener on `streamController` keeps the request alive until the
- * stream ends.
+ * garbage-collected, so keeping the signal isn't enough. The listener on `streamController` keeps the request alive
+ * until the stream ends.
  */
 export function endOnDisconnect(request: Pick<Request, "signal">, streamController: AbortController): void {
   const abortStream = () => streamController.abort();

@@ -41,7 +41,9 @@ function heldByClient(weight: number, holderCount: number, ...waiterWeights: num
   };
 }
 
-/** Acquires the lock for the client, then adds enough holders to push its lease into the overflow (holder-overflow.lua). */
+/**
+ * Acquires the lock for the client, then adds enough holders to push its lease into the overflow (holder-overflow.lua).
+ */
 async function heldInOverflow(clients: LockClients, client: Locks): Promise<Lease> {
   const lease = await clients.acquire(1, { renew: false }, client);
   for (let i = 0; i < 9; i++) await clients.acquire();

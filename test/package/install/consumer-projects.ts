@@ -11,8 +11,8 @@ import { userEnvironment } from "../../support/install-package.ts";
 /** Typical user programs and their compiler options. */
 
 /**
- * Uses every entry point whose types depend on a library. `importPath` maps an entry point to its import path in the single
- * package or the scoped packages.
+ * Uses every entry point whose types depend on a library. `importPath` maps an entry point to its import path in the
+ * single package or the scoped packages.
  */
 export const typedProgram = (importPath: (entry: string) => string): string => `
 import { createLocks, HoldfastError, type Lease, restStore } from "${importPath("core")}";

@@ -5,8 +5,8 @@ import { createLocks, type LockEvent } from "../../../packages/sdk/core/index.ts
 import { objectStore, START_MS, WAIT_OPTIONS } from "./support/object-helpers.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
-// The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle-cleanup.test.ts` covers P9. P13
-// only concerns scripts.
+// The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle-cleanup.test.ts` covers P9.
+// P13 only concerns scripts.
 
 const TTL_MS = 60_000;
 

@@ -37,8 +37,8 @@ export async function measureObjectCounts(bench: Bench): Promise<void> {
 }
 
 /**
- * One table with a row per scenario and store. Billing is left to tools/costs/steady-state, because this job is too new to
- * incur Upstash's charges for trimming its history.
+ * One table with a row per scenario and store. Billing is left to tools/costs/steady-state, because this job is too new
+ * to incur Upstash's charges for trimming its history.
  */
 export function objectCountTable(rows: readonly Row[]): string {
   const rowLabelOf = ({ scenario, peer }: Row) => `${scenario}: ${peer}`;

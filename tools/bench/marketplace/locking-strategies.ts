@@ -30,8 +30,8 @@ export const STRATEGIES = {
 export type StrategyName = keyof typeof STRATEGIES;
 
 /**
- * The "Redis in Action" lock with the same granularity. It precedes `strategy` in {@link STRATEGIES}, so it has already run
- * this round.
+ * The "Redis in Action" lock with the same granularity. It precedes `strategy` in {@link STRATEGIES}, so it has already
+ * run this round.
  */
 export function baselineOf(strategy: StrategyName): StrategyName {
   return strategy.endsWith("per item") ? "the book's lock, per item" : "the book's lock";

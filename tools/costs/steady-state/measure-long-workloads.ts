@@ -88,7 +88,8 @@ const EDITOR_LEASE = { ttlMs: 15_000, renew: { maxHoldMs: 24 * HOUR_MS } };
 /**
  * Measures one hour of holding a lock through the service, with history enabled.
  *
- * @param withWatchAndAlerts - Whether the page also watches the lock, as `useLock` does, and the service has alerts enabled.
+ * @param withWatchAndAlerts - Whether the page also watches the lock, as `useLock` does, and the service has alerts
+ * enabled.
  */
 export function measureEditor(withWatchAndAlerts: boolean): Promise<Usage> {
   return withMeter(async (env, measureUsage) => {

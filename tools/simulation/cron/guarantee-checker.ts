@@ -22,8 +22,8 @@ export type Checker = ReturnType<typeof createChecker>;
  * Creates a checker that observes all events and reports violated guarantees.
  *
  * @param forbidsOverlap - Whether runs of different tasks must not overlap.
- * @param isDatabaseReliable - Whether the database keeps acknowledged writes and its clock only moves forward. Otherwise, no lock
- * can be exclusive.
+ * @param isDatabaseReliable - Whether the database keeps acknowledged writes and its clock only moves forward.
+ * Otherwise, no lock can be exclusive.
  */
 export function createChecker(
   { time, server }: Simulation,

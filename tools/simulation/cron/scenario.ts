@@ -3,7 +3,10 @@ import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
 export type CronScenario = ReturnType<typeof generateScenario>;
 export type CronScenarioKind = "cron" | "once";
 
-/** Upper bound on clock error while occurrences are derived. See `client-machine.ts` and the clock steps in `fault-plan.ts`. */
+/**
+ * Upper bound on clock error while occurrences are derived. See `client-machine.ts` and the clock steps in
+ * `fault-plan.ts`.
+ */
 export const SKEW_MS = 600_000;
 const HOUR_MS = 3_600_000;
 

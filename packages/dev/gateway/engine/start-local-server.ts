@@ -25,8 +25,8 @@ let hasWarnedAboutWasm = false;
 /**
  * Starts an empty database server.
  *
- * @param executable - The path or name of a `redis-server` or `valkey-server`, or {@link WASM_SERVER_NAME}. Default: whatever
- * `redisServerPath` finds, falling back to WebAssembly with a warning if no server works.
+ * @param executable - The path or name of a `redis-server` or `valkey-server`, or {@link WASM_SERVER_NAME}. Default:
+ * whatever `redisServerPath` finds, falling back to WebAssembly with a warning if no server works.
  */
 export const startLocalServer = async (executable?: string): Promise<LocalServer> => {
   if (executable === WASM_SERVER_NAME) return startWasmServer();

@@ -80,8 +80,8 @@ export class Meter {
 
   async #refreshStats(): Promise<void> {
     const connection = await this.#engine.shared();
-    // Read `internalCalls` before sending INFO, so that the count excludes this INFO. The engine's statistics exclude it
-    // too, because the engine counts a command only after running it. The next reading includes it.
+    // Read `internalCalls` before sending INFO, so that the count excludes this INFO. The engine's statistics exclude
+    // it too, because the engine counts a command only after running it. The next reading includes it.
     const internalCalls = this.#engine.internalCalls;
     const reply = await this.#engine.sendInternal(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);

@@ -105,8 +105,8 @@ const MAX_BACKLOG_BYTES = 32 * 1_048_576;
  * Opens a dedicated engine connection and converts its messages to server-sent events. Resolves after the engine
  * confirms the command, so no message published after the response headers is missed.
  *
- * @param dropConnection - Drops the client's connection. It's used when a client falls too far behind, because ending the
- * stream normally would hide that messages were lost.
+ * @param dropConnection - Drops the client's connection. It's used when a client falls too far behind, because ending
+ * the stream normally would hide that messages were lost.
  * @returns The event stream. It ends when the engine connection closes, and destroying it closes that connection.
  * @throws EngineUnavailableError
  */

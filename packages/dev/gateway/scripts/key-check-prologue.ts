@@ -51,8 +51,8 @@ const FIRST_ARGUMENT_SPEC = "i,1,,r,0,1,0";
 
 /**
  * Builds a small Lua lookup table of the commands whose names appear in the script. Each value is a key specification,
- * 1 for `FIRST_ARGUMENT_SPEC`, or false if the command has no keys. Without this table, the key check would search the list
- * of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
+ * 1 for `FIRST_ARGUMENT_SPEC`, or false if the command has no keys. Without this table, the key check would search the
+ * list of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
  */
 const buildSpecLookup = (
   source: string,

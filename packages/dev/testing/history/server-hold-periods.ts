@@ -99,8 +99,8 @@ export function readServerHolds(states: readonly ServerState[]): ServerHolds {
 }
 
 /**
- * Returns the holder's index in `previousHolds`, or `previousHolds.length` if it's new. The order rarely changes, so the search
- * starts at `startIndex`.
+ * Returns the holder's index in `previousHolds`, or `previousHolds.length` if it's new. The order rarely changes, so
+ * the search starts at `startIndex`.
  */
 function findPosition(
   { op, attempt, fence, weight }: ServerHolder,

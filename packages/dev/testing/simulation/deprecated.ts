@@ -25,8 +25,8 @@ interface CarryOutDependencies {
   withPlannedStops(findScriptFault: FindScriptFault | undefined): FindScriptFault;
   execute(request: BufferedRequest, findScriptFault?: FindScriptFault): Promise<HttpResponse | undefined>;
   /**
-   * Runs the command `sentArgs`, and returns its reply after passing it through `mapReply`. Command listeners see that reply
-   * with the client's original `args`.
+   * Runs the command `sentArgs`, and returns its reply after passing it through `mapReply`. Command listeners see that
+   * reply with the client's original `args`.
    */
   send(
     sentArgs: readonly CommandArgument[],

@@ -47,8 +47,8 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
   const unhealthyUntil = new Map<string, number>();
 
   /**
-   * Pass `makesUnhealthy` if the fault makes the node unhealthy. Once `maxUnhealthyNodes` nodes are unhealthy, such a fault goes to one of
-   * those nodes, so the majority stays healthy.
+   * Pass `makesUnhealthy` if the fault makes the node unhealthy. Once `maxUnhealthyNodes` nodes are unhealthy, such a
+   * fault goes to one of those nodes, so the majority stays healthy.
    */
   function chooseNode(nodeRoll: number, durationMs: number, makesUnhealthy: boolean): QuorumNode | undefined {
     const unhealthyNodes = nodes.filter(({ name }) => (unhealthyUntil.get(name) ?? 0) > time.nowMs);

@@ -41,8 +41,8 @@ export class PagehidePause {
   /**
    * Waits for the absence to end, within the request's time limits.
    *
-   * @param waitsForLock - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
-   * this wait. Otherwise, only `budgetMs` does.
+   * @param waitsForLock - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs`
+   * limit this wait. Otherwise, only `budgetMs` does.
    * @throws HoldfastError `unavailable` on timeout, `invalid-argument` in a removed frame, or the signal's abort
    * reason.
    */

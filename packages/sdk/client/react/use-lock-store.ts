@@ -88,8 +88,8 @@ export class UseLockStore {
     try {
       checkWatchedNames([name]);
     } catch {
-      // Don't watch an invalid name, because it would break other components' watches. `LockSession` reports the same error
-      // when it tries to acquire the lock.
+      // Don't watch an invalid name, because it would break other components' watches. `LockSession` reports the same
+      // error when it tries to acquire the lock.
       return undefined;
     }
     return watcherOf(locks).add([name], () => this.#applyWatchedState());
@@ -99,8 +99,9 @@ export class UseLockStore {
     const { status } = this.#session?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // After a loss, call `#applyWatchedState`, which shows the watched state to the `LockSession` so it can tell who took over. For
-    // other changes, only publish. The watched state could overwrite the `LockSession`'s queue position with an older one.
+    // After a loss, call `#applyWatchedState`, which shows the watched state to the `LockSession` so it can tell who
+    // took over. For other changes, only publish. The watched state could overwrite the `LockSession`'s queue position
+    // with an older one.
     if (status === "lost") this.#applyWatchedState();
     else this.#publishSnapshot();
   }

@@ -174,9 +174,9 @@ export function createTransport({
   return {
     url,
     /**
-     * Sends a request, and retries until `readResponse` accepts the response. `readResponse` receives successful responses and
-     * conflicts (409). It must return `undefined` for anything that the service wouldn't send. This method rejects with
-     * the same errors as a store's `run`.
+     * Sends a request, and retries until `readResponse` accepts the response. `readResponse` receives successful
+     * responses and conflicts (409). It must return `undefined` for anything that the service wouldn't send. This
+     * method rejects with the same errors as a store's `run`.
      */
     async call<T>(
       call: ServiceCall,

@@ -48,9 +48,9 @@ export class Holding {
   }
 
   /**
-   * Calls `fn` if the lock is still held. With one server, this goes through `startCallback`, which may extend the lease
-   * first. With multiple servers, it calls `fn` directly, because `startCallback` would depend on a single lease, and
-   * that lease's server might be down.
+   * Calls `fn` if the lock is still held. With one server, this goes through `startCallback`, which may extend the
+   * lease first. With multiple servers, it calls `fn` directly, because `startCallback` would depend on a single lease,
+   * and that lease's server might be down.
    */
   begin<T>(fn: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();

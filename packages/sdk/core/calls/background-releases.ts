@@ -14,8 +14,8 @@ interface PendingRelease {
 
 /**
  * Tracks releases that callers don't await. The client's next call on the same lock waits for the pending release.
- * Otherwise, that call could reach the store first and find the lock busy. The wait is limited to `MAX_RELEASE_WAIT_MS`,
- * like an awaited release.
+ * Otherwise, that call could reach the store first and find the lock busy. The wait is limited to
+ * `MAX_RELEASE_WAIT_MS`, like an awaited release.
  */
 export class BackgroundReleases {
   readonly #clock: Clock;

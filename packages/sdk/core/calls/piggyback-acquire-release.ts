@@ -13,8 +13,8 @@ import { tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./client-context.ts";
 import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";
 
-// Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback-scripts.ts`). Used by `update` and
-// `once`.
+// Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback-scripts.ts`). Used by
+// `update` and `once`.
 
 export type SendPiggybackAcquire<T> = (...acquireArgs: AcquireArguments) => Promise<PiggybackAcquireReply<T>>;
 export type SendPiggybackRelease<T> = (...releaseArgs: ReleaseArguments) => Promise<PiggybackReleaseReply<T>>;

@@ -50,8 +50,8 @@ export async function runUnderLease<T>(
   const outerLease = getOutermostLease(lease);
   // Keep a Node process alive, since `fn` may be waiting only on `lease.signal`.
   const stopKeepAlive = keepAlive(outerLease);
-  // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback. `startCallback`
-  // only counts callbacks whose lease will be released, and a nested lease ends without a release.
+  // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback.
+  // `startCallback` only counts callbacks whose lease will be released, and a nested lease ends without a release.
   const nestedCallbackCount = outerLease === lease ? 0 : 1;
   outerLease.leaseState.openWork += nestedCallbackCount;
   let awaitsRelease = releaseMode !== "background";

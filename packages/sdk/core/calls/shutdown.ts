@@ -96,8 +96,8 @@ export async function endLeases(
 
   const releaseIdleLeases = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // A running callback gets at least CALLBACK_CLEANUP_MS after it's asked to stop, even if the deadline had already passed by
-  // then. That can happen when several clients are closed in sequence with the same `until`.
+  // A running callback gets at least CALLBACK_CLEANUP_MS after it's asked to stop, even if the deadline had already
+  // passed by then. That can happen when several clients are closed in sequence with the same `until`.
   const needsCleanupTime = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < startedAt + CALLBACK_CLEANUP_MS);
   const releaseFinishedLeases = () =>

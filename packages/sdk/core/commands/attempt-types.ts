@@ -71,8 +71,8 @@ export const UNQUEUED_TERMS: AttemptTerms = {
 /**
  * Encodes an attempt as a queue entry. Scripts also receive attempts in this format (see `waiter.lua`).
  *
- * @param isSubscriberCountExact Whether the subscriber count that PUBLISH returns always includes this client. In a cluster, the count
- * may omit it.
+ * @param isSubscriberCountExact Whether the subscriber count that PUBLISH returns always includes this client. In a
+ * cluster, the count may omit it.
  */
 export function encodeQueueEntry(
   namespace: string,

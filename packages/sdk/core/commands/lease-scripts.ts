@@ -26,8 +26,8 @@ import { acquireScript, cancelScript, extendScript, releaseScript } from "./scri
 import { valueCommands } from "./update-value-commands.ts";
 
 /**
- * Each script execution removes at most 250 expired leases (script-work-limits.lua). If more remain, a non-waiting call runs the
- * script again, up to this many times in total.
+ * Each script execution removes at most 250 expired leases (script-work-limits.lua). If more remain, a non-waiting call
+ * runs the script again, up to this many times in total.
  */
 const MAX_EXPIRY_ROUNDS = 20;
 

@@ -121,8 +121,8 @@ function parseSharedHolders(used: number, closedUntil: number, holdersField: str
   const [version, storedClosedUntil, , , listedWeight] = header.split(",");
   if (version !== "2") return undefined;
   const overflowWeight = Math.max(used - Number(listedWeight), 0);
-  // Legacy: the lock-delay field (`closedUntil`) only decreases when a client from prerelease 1 steals the lock. In that
-  // case, the listed holders have lost their leases (legacy.lua).
+  // Legacy: the lock-delay field (`closedUntil`) only decreases when a client from prerelease 1 steals the lock. In
+  // that case, the listed holders have lost their leases (legacy.lua).
   if (closedUntil < Number(storedClosedUntil)) return { overflowWeight, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");

@@ -13,8 +13,8 @@ export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, 
  * `transaction`, uses `Reply[]`.
  */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  // `CommandListKind` selects one of these two properties. This lookup is needed because generic code can't assign a value
-  // directly to a mapped or conditional type.
+  // `CommandListKind` selects one of these two properties. This lookup is needed because generic code can't assign a
+  // value directly to a mapped or conditional type.
   any: Reply[];
   known: { -readonly [Index in keyof Commands]: ReplyTo<Commands[Index]> };
 }[CommandListKind<Commands>];

@@ -11,8 +11,8 @@ export interface Scheduler {
 }
 
 /**
- * Sends a client's renewals or cleanups. Each cluster slot gets its own `RequestBatcher`, because slots may be on different
- * servers and an unresponsive server must not delay the others.
+ * Sends a client's renewals or cleanups. Each cluster slot gets its own `RequestBatcher`, because slots may be on
+ * different servers and an unresponsive server must not delay the others.
  *
  * A request for a single task runs in that task's async context. Everything else runs in the `inSharedContext` context.
  */

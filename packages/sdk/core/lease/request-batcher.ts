@@ -62,8 +62,8 @@ const MAX_CONCURRENT_REQUESTS = 8;
  * expires, following the rules in `store/retry.ts`. While the store is unresponsive, the batcher sends one request at a
  * time, regardless of the number of tasks.
  *
- * When a request is overdue, the batcher resends its tasks in a new request without canceling the original. The original
- * may be lost or just slow, and there's no way to tell until one of the two requests gets a response.
+ * When a request is overdue, the batcher resends its tasks in a new request without canceling the original. The
+ * original may be lost or just slow, and there's no way to tell until one of the two requests gets a response.
  */
 export class RequestBatcher {
   readonly #clock: Clock;

@@ -35,8 +35,8 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- A script removes only a limited number of expired leases (lib/script-work-limits.lua), so this holder may have
-  -- expired without being removed.
+  -- A script removes only a limited number of expired leases (lib/script-work-limits.lua), so this holder may
+  -- have expired without being removed.
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)

@@ -64,8 +64,8 @@ export class Attempt {
    * a reservation, joining the queue, or polling. Returns `undefined` if the lock is busy; see `call.busy` for details.
    *
    * @param shouldQueue - Whether to join (or stay in) the queue if the lock is busy.
-   * @param reservationMs - When confirming, the reservation's duration. The request's timeout is set so that retries fit
-   * within it.
+   * @param reservationMs - When confirming, the reservation's duration. The request's timeout is set so that retries
+   * fit within it.
    * @throws LockTimeoutError if the queue is full.
    */
   async sendAcquire(shouldQueue = false, reservationMs?: number): Promise<Grant | undefined> {

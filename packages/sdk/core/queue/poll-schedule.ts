@@ -18,8 +18,8 @@ const POLL_STAGGER_FRACTION = 1 / 20;
  */
 const STAGGER_DOUBLING_POSITION = 20;
 /**
- * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL_BACKOFF` and `FIRST_WAITER_BACKOFF`
- * below, the delay is multiplied by `growthFactor` each time a poll shows no progress.
+ * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL_BACKOFF` and
+ * `FIRST_WAITER_BACKOFF` below, the delay is multiplied by `growthFactor` each time a poll shows no progress.
  */
 const POLL_DELAY_PER_POSITION_MS = 40;
 const NORMAL_BACKOFF = { firstMs: POLL_DELAY_PER_POSITION_MS, growthFactor: 1.5 };

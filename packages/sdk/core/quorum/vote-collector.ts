@@ -10,8 +10,8 @@ import { raiseFences, requestVote, type Vote, type VoteCandidate, type VoteResul
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
 /**
- * After a node votes no, a try keeps waiting for slow nodes. It allows them at least `MIN_SLOW_NODE_WAIT_MS`, or `SLOW_NODE_WAIT_FACTOR` times
- * the try's elapsed time if that's longer.
+ * After a node votes no, a try keeps waiting for slow nodes. It allows them at least `MIN_SLOW_NODE_WAIT_MS`, or
+ * `SLOW_NODE_WAIT_FACTOR` times the try's elapsed time if that's longer.
  */
 const MIN_SLOW_NODE_WAIT_MS = 30;
 const SLOW_NODE_WAIT_FACTOR = 3;

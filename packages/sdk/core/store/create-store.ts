@@ -149,8 +149,8 @@ function appendHostToFailure<T>(outcome: TryOutcome<T>, host: string | undefined
 }
 
 /**
- * Makes each attempt's timeout at least `requestTimeoutMs(budgetMs)`, the standard timeout for the request's budget. The
- * attempt needs the extra time because it also waits for replicas.
+ * Makes each attempt's timeout at least `requestTimeoutMs(budgetMs)`, the standard timeout for the request's budget.
+ * The attempt needs the extra time because it also waits for replicas.
  */
 function withTimeForReplicas(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: requestedAttemptMs = Number.POSITIVE_INFINITY } = options;

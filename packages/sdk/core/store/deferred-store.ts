@@ -4,8 +4,8 @@ export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
 
 /**
  * Creates a store lazily, so a missing environment variable causes no error until first use. That matters because
- * builds import modules without secrets, and apps may load environment variables after their imports. If `createEndpointStore`
- * throws, the call rejects with that error and the next call tries again.
+ * builds import modules without secrets, and apps may load environment variables after their imports. If
+ * `createEndpointStore` throws, the call rejects with that error and the next call tries again.
  */
 export function deferredStore(createEndpointStore: () => EndpointStore): Store {
   let cachedStore: EndpointStore | undefined;

@@ -18,8 +18,8 @@ export function activeElapsedMs(clock: Clock, startedAt: Instant): number {
 }
 
 /**
- * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `STALL_THRESHOLD_MS` late, the process was
- * stalled, so the extra time doesn't count against the deadline.
+ * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `STALL_THRESHOLD_MS` late, the
+ * process was stalled, so the extra time doesn't count against the deadline.
  */
 export function excludeStall(clock: Clock, startedAt: Instant, dueMs: number): void {
   if (activeElapsedMs(clock, startedAt) - dueMs > STALL_THRESHOLD_MS)

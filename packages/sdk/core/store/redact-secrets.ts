@@ -55,8 +55,9 @@ const ADDRESS_PATTERN = /[.:=@]\W*\w/;
 
 /**
  * Returns the message of an error from the platform or a client library, to be quoted in one of our messages. Our
- * messages end up in logs and stored records, so addresses, credentials, and anything in `sentValues` are masked. A name can
- * still slip through, so don't show the result to untrusted callers. Returns "" if most of the message is masked.
+ * messages end up in logs and stored records, so addresses, credentials, and anything in `sentValues` are masked. A
+ * name can still slip through, so don't show the result to untrusted callers. Returns "" if most of the message is
+ * masked.
  */
 export function safeErrorMessage(message: unknown, sentValues: readonly string[] = []): string {
   if (typeof message !== "string") return "";

@@ -95,8 +95,8 @@ export interface ScriptAcknowledgment {
   /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
   readonly command: NextCommand;
   /**
-   * Checks the reply to `command`. `isAckRequired` is true if the script's reply depends on its writes, so replicas need to
-   * acknowledge them.
+   * Checks the reply to `command`. `isAckRequired` is true if the script's reply depends on its writes, so replicas
+   * need to acknowledge them.
    *
    * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
    * rejected the command.

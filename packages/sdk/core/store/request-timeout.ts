@@ -12,10 +12,11 @@ import type { RunOptions } from "./store.ts";
 const WORKER_TIMEOUT_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**
- * Runs one attempt, returning a timeout after `limitMs` even if `runAttempt` ignores its signal. Results that arrive after
- * the abort are ignored because `@upstash/redis` fabricates a response in that case.
+ * Runs one attempt, returning a timeout after `limitMs` even if `runAttempt` ignores its signal. Results that arrive
+ * after the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
- * @param runAttempt - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
+ * @param runAttempt - Receives a function that creates the signal on demand, which saves microseconds if it's never
+ * used.
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,

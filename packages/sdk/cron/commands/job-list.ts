@@ -12,7 +12,9 @@ import type { OccurrenceTask } from "./script-arguments.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** After a run adds its job to the job list, later runs skip that write for this long. See lib/record-attempt-start.lua. */
+/**
+ * After a run adds its job to the job list, later runs skip that write for this long. See lib/record-attempt-start.lua.
+ */
 const RELIST_INTERVAL_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const LIST_WRITE_TIMEOUT_MS = 2000;

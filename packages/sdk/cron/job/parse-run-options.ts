@@ -117,7 +117,8 @@ function createRunPlan(
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
       // During an outage, retries are normally spread over the whole wait. But a wrapper's default wait is long enough
-      // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_RETRY_MS` instead.
+      // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_RETRY_MS`
+      // instead.
       ...(origin.waitsUntilNextTime && { outageMs: JOB_START_RETRY_MS }),
     },
     waitMs: Math.min(plan.waitMs, maxWaitMs(invocation, wallMs)),

@@ -43,8 +43,8 @@ function defaultSkewMs(times: ScheduledTimes, time: number, intervalBeforeMs: nu
 }
 
 /**
- * Returns the scheduled time matching `reportedMs`, or `undefined` if none does. `reportedMs` may be some seconds past the
- * scheduled time, because schedulers may include their delay in firing.
+ * Returns the scheduled time matching `reportedMs`, or `undefined` if none does. `reportedMs` may be some seconds past
+ * the scheduled time, because schedulers may include their delay in firing.
  */
 export function matchScheduledTime(schedule: Schedule, reportedMs: number): number | undefined {
   const latestTime = schedule.atOrBefore(reportedMs);

@@ -106,8 +106,8 @@ function combineByMonthLength(
 }
 
 /**
- * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `expandWildcards` also expands
- * asterisks.
+ * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `expandWildcards` also
+ * expands asterisks.
  */
 function asFixedTimes(text: string, expandWildcards: boolean): string {
   const fields = text.split(" ");

@@ -17,8 +17,8 @@ const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
  * Returns a separate occurrence for a delivery that may have been fired in another time zone. Without one, the delivery
- * would be skipped as a duplicate of `latestScheduledAt`. The occurrence has no scheduled time, because in the default zone, the
- * job isn't due at that time.
+ * would be skipped as a duplicate of `latestScheduledAt`. The occurrence has no scheduled time, because in the default
+ * zone, the job isn't due at that time.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,
@@ -33,8 +33,8 @@ export function occurrenceInOtherZone(
 }
 
 /**
- * Whether there's a time zone in which the schedule would fire at `triggerTime`, and in which the delivery before that one
- * would already have been attributed to `latestScheduledAt`.
+ * Whether there's a time zone in which the schedule would fire at `triggerTime`, and in which the delivery before that
+ * one would already have been attributed to `latestScheduledAt`.
  */
 function mayCollideInOtherZone(schedule: Schedule, triggerTime: number, latestScheduledAt: number): boolean {
   const nearbyTimes = timesBetween(schedule, triggerTime - DAY_MS, triggerTime + DAY_MS, MAX_NEARBY_TIMES);

@@ -128,8 +128,8 @@ function createRetryWindow(): RunOptions {
 }
 
 /**
- * Returns the time where the report starts: the time of the most recent run in `earlierRuns` that didn't crash. If there's
- * no such run, returns the time of the oldest known start.
+ * Returns the time where the report starts: the time of the most recent run in `earlierRuns` that didn't crash. If
+ * there's no such run, returns the time of the oldest known start.
  */
 function findReportStart(
   history: JobHistory,

@@ -4,8 +4,8 @@ import { waitBriefly } from "../response-timeouts.ts";
 type Body = ReadableStream<Bytes>;
 
 /**
- * Splits a body so that it can be sent while it's being stored. The client's copy ends only once `responseStored` has resolved,
- * so an immediate retry gets a replay.
+ * Splits a body so that it can be sent while it's being stored. The client's copy ends only once `responseStored` has
+ * resolved, so an immediate retry gets a replay.
  */
 export function splitBody(
   body: Body,

@@ -159,8 +159,8 @@ export function trackHandler<FrameworkResponse extends object>(
     const { status } = head;
     if (forwardedCall?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
-    // After `next()`, downstream code writes the response. It doesn't use the proxy from `trackHandlerStatus`, so there's no
-    // record of who set the status.
+    // After `next()`, downstream code writes the response. It doesn't use the proxy from `trackHandlerStatus`, so
+    // there's no record of who set the status.
     if (forwardedCall) return isTimeoutStatus || (releasesKey && mayBeTimeout(status));
     if (handlerStatuses.has(status)) return false;
     // A 500 may have come from an upstream timeout only if the handler is still running. Once the handler has finished,

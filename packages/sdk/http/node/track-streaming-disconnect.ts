@@ -6,8 +6,8 @@ import type { OpenResponse } from "./keep-response-open.ts";
 import { overrideMembers } from "./patch-response-object.ts";
 import { preserveRequestBody } from "./preserve-request-body.ts";
 
-// `keepResponseOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client
-// disconnects, so this module reveals the disconnect after a grace period.
+// `keepResponseOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its
+// client disconnects, so this module reveals the disconnect after a grace period.
 //
 // A handler that sees the disconnect may stop early, so its response isn't stored. A handler that never checks for a
 // disconnect still completes its response, which a retry can then get.

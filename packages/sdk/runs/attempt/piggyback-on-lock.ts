@@ -23,7 +23,10 @@ import type { TaskPlan } from "./task-plan.ts";
 
 // Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
 
-/** Returns the database if its locks support piggybacking. Other clients send one request per step (`start-requests.ts`). */
+/**
+ * Returns the database if its locks support piggybacking. Other clients send one request per step
+ * (`start-requests.ts`).
+ */
 export function findPiggybackDatabase({ database }: TaskContext): OwnDatabase | undefined {
   return database && supportsPiggyback(database.locks) ? database : undefined;
 }

@@ -118,9 +118,9 @@ export function withdrawAttempt(
 const FIRST_RETRY_DELAY_MS = 1000;
 
 /**
- * Like `withdrawAttempt`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests total, and
- * during an outage every delivery spends some of them here. The delay between tries doubles until the lease would have
- * expired. Returns whether the store responded.
+ * Like `withdrawAttempt`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests
+ * total, and during an outage every delivery spends some of them here. The delay between tries doubles until the lease
+ * would have expired. Returns whether the store responded.
  */
 export async function withdrawWithBackoff(
   clock: Clock,

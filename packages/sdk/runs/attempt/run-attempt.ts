@@ -37,8 +37,8 @@ export type FailedAttempt = Extract<AttemptResult<never>, { state: "failed" }>;
 /**
  * Runs the function once and records the outcome. If the function can't start, the attempt doesn't count.
  *
- * @param previousFailure - The failure being retried. If this attempt can't start, that failure is returned. Throwing the
- * store's error would wrongly tell the caller that the function never ran.
+ * @param previousFailure - The failure being retried. If this attempt can't start, that failure is returned. Throwing
+ * the store's error would wrongly tell the caller that the function never ran.
  */
 export async function runAttempt<T>(
   context: TaskContext,

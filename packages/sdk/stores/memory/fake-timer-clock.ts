@@ -57,8 +57,8 @@ export function createFakeTimerAwareClock(): Clock {
         // When a timer fires, its delay has elapsed even if no clock shows it.
         if (timerStart.at + ms - now() >= TIMER_TOLERANCE_MS) {
           latestReading = timerStart.at + ms;
-          // Measure `Date` from this timer's start, because the test may have set the date back since `dateBaseline` was
-          // recorded.
+          // Measure `Date` from this timer's start, because the test may have set the date back since `dateBaseline`
+          // was recorded.
           dateBaseline = timerStart;
         }
         fn();

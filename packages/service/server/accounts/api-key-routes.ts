@@ -157,8 +157,8 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
     throw validationProblem([
       { field: "cursor", detail: "must be the cursor returned with the previous page." },
     ]);
-  // Without a tenant, `listKeysCached` returns every tenant's keys, which only the operator may see. Other callers without a
-  // tenant only get the keys that have no tenant.
+  // Without a tenant, `listKeysCached` returns every tenant's keys, which only the operator may see. Other callers
+  // without a tenant only get the keys that have no tenant.
   const context = tenantContext(c);
   const canUseAllKeys = principal.via === "operator" || principal.tenant !== undefined;
   const records = canUseAllKeys ? await listKeysCached(context) : await listTenantKeys(service, undefined);

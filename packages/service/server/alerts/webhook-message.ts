@@ -36,8 +36,8 @@ export async function buildWebhookMessage(
 }
 
 /**
- * Slack rejects messages with more than 50 blocks. The first `MAX_LINKED_ALERTS` alerts take two blocks each, for the text and
- * a link. The other alerts share the remaining blocks.
+ * Slack rejects messages with more than 50 blocks. The first `MAX_LINKED_ALERTS` alerts take two blocks each, for the
+ * text and a link. The other alerts share the remaining blocks.
  */
 const MAX_SLACK_BLOCKS = 50;
 const MAX_LINKED_ALERTS = 15;

@@ -54,8 +54,8 @@ type PathParams = Readonly<Record<string, string>>;
 type RouteHandler = (c: ServiceContext, params: PathParams) => Promise<Response>;
 
 /**
- * Handlers by method and path. `handleUnmatchedRoute` uses this to route a request when a proxy has decoded the slashes in its
- * lock or job name.
+ * Handlers by method and path. `handleUnmatchedRoute` uses this to route a request when a proxy has decoded the slashes
+ * in its lock or job name.
  */
 const routeHandlers = /* @__PURE__ */ new Map<string, RouteHandler>();
 

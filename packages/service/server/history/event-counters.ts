@@ -43,8 +43,8 @@ export function counterIncrements(
 interface EventCounts {
   readonly total: number;
   /**
-   * For each bound in `BUCKET_BOUNDS_MS`, the number of events that took at most that long. `durationCount`, below, is the total number
-   * of events that have a duration.
+   * For each bound in `BUCKET_BOUNDS_MS`, the number of events that took at most that long. `durationCount`, below, is
+   * the total number of events that have a duration.
    */
   readonly cumulativeCounts: readonly number[];
   readonly durationCount: number;

@@ -87,8 +87,8 @@ export function applyEventsToHolds(
 }
 
 /**
- * Whether the lease from this grant has already ended. One attempt can acquire several leases in turn, so `leaseEnd` only
- * counts if it belongs to this lease or a later one.
+ * Whether the lease from this grant has already ended. One attempt can acquire several leases in turn, so `leaseEnd`
+ * only counts if it belongs to this lease or a later one.
  */
 function hasEnded({ at, fence }: LockEventBody, leaseEnd: Ended | undefined): boolean {
   if (leaseEnd === undefined) return false;

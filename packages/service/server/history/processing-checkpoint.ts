@@ -47,8 +47,8 @@ function parsePosition(reply: unknown): HistoryPosition {
 }
 
 /**
- * Returns the history position, the locks that have a lease expiring at or before the time `expiredBefore`, and the earliest
- * expiration among the other locks.
+ * Returns the history position, the locks that have a lease expiring at or before the time `expiredBefore`, and the
+ * earliest expiration among the other locks.
  */
 export async function readPositionAndDueLocks(
   { db: { redis }, keys }: TenantContext,

@@ -46,9 +46,9 @@ export class EventFeed {
   }
 
   /**
-   * Subscribes on behalf of all followers. If the database closes the subscription, this calls `endStream`, which must abort
-   * the `stopSignal` signal. If the database has no event streams, the followers poll, and this one still counts as the
-   * subscriber so that the others don't try too.
+   * Subscribes on behalf of all followers. If the database closes the subscription, this calls `endStream`, which must
+   * abort the `stopSignal` signal. If the database has no event streams, the followers poll, and this one still counts
+   * as the subscriber so that the others don't try too.
    */
   async listen(wakeFollower: () => void, stopSignal: AbortSignal, endStream: () => void): Promise<void> {
     const isSubscribed = this.#subscriberHeartbeats.has(stopSignal);

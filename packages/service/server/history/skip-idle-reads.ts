@@ -51,8 +51,8 @@ export function isHistoryIdle(context: TenantContext, minSnapshotAt = 0): boolea
   const { service, tenant = "" } = context;
   const snapshot = idleSnapshots(service).get(tenant);
   const now = Date.now();
-  // A request's events are written after its response. A reading taken less than `EXPIRY_GRACE_MS` after the request may have
-  // missed them.
+  // A request's events are written after its response. A reading taken less than `EXPIRY_GRACE_MS` after the request
+  // may have missed them.
   const eventsWrittenBy = (lastActivityTimes(service).get(tenant) ?? 0) + EXPIRY_GRACE_MS;
   if (snapshot === undefined || snapshot.at < Math.max(minSnapshotAt, eventsWrittenBy)) return false;
   if (Math.abs(now - snapshot.at) >= SNAPSHOT_TTL_MS || snapshot.nextDueAt <= now - EXPIRY_GRACE_MS)

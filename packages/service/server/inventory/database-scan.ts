@@ -56,7 +56,9 @@ export interface ScanStatus {
   readonly exact?: NamesByTenant;
   /** When the latest complete pass started. Locks that SDKs acquired directly since then may be missing. */
   readonly scannedAt: number | undefined;
-  /** False if no pass has completed, or if the last pass is much older than expected at the `SCAN_STEP_INTERVALS` rate. */
+  /**
+   * False if no pass has completed, or if the last pass is much older than expected at the `SCAN_STEP_INTERVALS` rate.
+   */
   readonly complete: boolean;
   /** When the scan can take its next step. */
   readonly nextAt: number;

@@ -64,7 +64,9 @@ export async function addFoundNames(context: TenantContext, names: readonly stri
   if (names.length > 0) await awaitReply(addNames(context, names, true));
 }
 
-/** @param activeAt - When the tenants were last active. If a tenant already has a later time stored, it keeps that time. */
+/**
+ * @param activeAt - When the tenants were last active. If a tenant already has a later time stored, it keeps that time.
+ */
 export function addTenants({ service, db }: TenantContext, tenants: readonly string[], activeAt: number) {
   const { tenants: key } = sharedKeys(service);
   const members = tenants.map((member) => ({ score: activeAt, member })) as [SortedSetMember];

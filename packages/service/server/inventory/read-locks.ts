@@ -29,8 +29,8 @@ const NAMES_PER_MGET = 1000;
 /** Quorum nodes are read with a script, and scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
 /**
- * A result is cached for this long multiplied by its number of locks. Results with up to `MAX_UNCACHED_LOCKS` locks aren't
- * cached, so new locks appear immediately.
+ * A result is cached for this long multiplied by its number of locks. Results with up to `MAX_UNCACHED_LOCKS` locks
+ * aren't cached, so new locks appear immediately.
  */
 const CACHE_MS_PER_LOCK = 0.5;
 const MAX_UNCACHED_LOCKS = 200;

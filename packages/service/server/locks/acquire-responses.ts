@@ -85,8 +85,8 @@ function blockedIndexField({ body }: LockRequest, name: string) {
 
 /**
  * The error for an attempt whose lease has already ended. This normally means that the client retried with an old
- * attempt ID. If the client sent no ID (`clientHasAttemptId` is false), the service itself retried the store command, and the lease
- * ended before the store's reply arrived.
+ * attempt ID. If the client sent no ID (`clientHasAttemptId` is false), the service itself retried the store command,
+ * and the lease ended before the store's reply arrived.
  */
 export function attemptEndedError(name: string, clientHasAttemptId: boolean): HoldfastError {
   const quotedName = JSON.stringify(name);

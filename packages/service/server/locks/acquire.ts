@@ -48,8 +48,8 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
   const clientHasAttemptId = hasAttemptId(c, body);
   const shouldRecordCaller = c.var.principal.via === "jwt" || request.steals;
   const callerRecorded = shouldRecordCaller ? recordCaller(c, claim.attempt, request) : undefined;
-  // `acquireImmediately` returns undefined for locks in different hash slots. `acquireWithWait` then acquires them one at a
-  // time.
+  // `acquireImmediately` returns undefined for locks in different hash slots. `acquireWithWait` then acquires them one
+  // at a time.
   const immediateResult = shouldWait
     ? undefined
     : await acquireImmediately(c, request, claim, callerRecorded);

@@ -72,7 +72,9 @@ export function firstLiveWaiter(state: LockSequenceState, lock: Lock): Waiter | 
   return listActiveWaiters(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(state, waiter));
 }
 
-/** Finds a waiter to cancel before the clock advances to `targetTime`, because the stores might treat it differently. */
+/**
+ * Finds a waiter to cancel before the clock advances to `targetTime`, because the stores might treat it differently.
+ */
 export function findAmbiguousWaiter(
   state: LockSequenceState,
   lock: Lock,

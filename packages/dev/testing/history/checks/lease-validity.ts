@@ -142,7 +142,8 @@ export const lossDetectionCheck: HistoryCheck = (history, { toleranceMs }, repor
 
 /**
  * Whether the holder couldn't have detected the loss when it released the lease. That's the case if its clocks hadn't
- * passed `deadline` and the server still stored the lease. No other client can have replaced a lease that's still stored.
+ * passed `deadline` and the server still stored the lease. No other client can have replaced a lease that's still
+ * stored.
  */
 function isLossUndetectable(
   history: History,

@@ -172,8 +172,8 @@ export const wakeUpsCheck: HistoryCheck = perLock(({ history, name, serverHolds 
     const { client, granted, ended } = record;
     // The client already acquired the lock. A late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    // Count a lease as confirmed if it was ever extended past `deadline`, even if it ended before `deadline`. It can end that early
-    // because a call for multiple locks may release it immediately after losing another lock.
+    // Count a lease as confirmed if it was ever extended past `deadline`, even if it ended before `deadline`. It can
+    // end that early because a call for multiple locks may release it immediately after losing another lock.
     const isConfirmed =
       to > deadline || lastState.holders.some((holder) => holder.op === op && holder.until > deadline);
     const clientKnowsOfGrant =

@@ -46,8 +46,8 @@ end
 -- now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- A script removes only a limited number of expired leases (script-work-limits.lua), so this holder may have expired
-  -- without being removed.
+  -- A script removes only a limited number of expired leases (script-work-limits.lua), so this holder may
+  -- have expired without being removed.
   if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua downgraded it, or the attempt ID was reused.
   if waiter.weight > holder.weight then return { 'ended' } end

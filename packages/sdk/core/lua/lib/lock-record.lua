@@ -180,8 +180,8 @@ end
 local UNCONTENDED_FRONT = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) ()'
 local UNCONTENDED_BACK = '^ (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
 
--- Decodes a mutex with no waiters or lock-delay for uncontended-mutex-path.lua. Returns nil for any other record. Numbers
--- stay strings, since most are just written back.
+-- Decodes a mutex with no waiters or lock-delay for uncontended-mutex-path.lua. Returns nil for any other
+-- record. Numbers stay strings, since most are just written back.
 function Record.decode_uncontended(text)
   local fence, oldest_fence, time, owner, attempt, details, released_at =
     string.match(text, UNCONTENDED_FRONT)

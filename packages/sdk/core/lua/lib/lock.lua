@@ -12,8 +12,9 @@ local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- The locks' keys may be followed by unrelated ones, such as the caller's cancellation keys (ended-attempts.lua).
--- So a group of five keys only counts as a lock if its last key has the expected suffix.
+-- The locks' keys may be followed by unrelated ones, such as the caller's cancellation keys
+-- (ended-attempts.lua). So a group of five keys only counts as a lock if its last key has the expected
+-- suffix.
 local function count_names()
   local count = 0
   for first = 1, #KEYS, KEYS_PER_NAME do
@@ -117,7 +118,8 @@ end
 -- billed.
 local peeked
 
--- For uncontended-mutex-path.lua. Returns the first lock's serialized record, false if there's none, or an error.
+-- For uncontended-mutex-path.lua. Returns the first lock's serialized record, false if there's none, or an
+-- error.
 function Lock.peek()
   if peeked == nil then peeked = redis.pcall('GET', KEYS[1]) end
   return peeked

@@ -89,7 +89,8 @@ local function write_if_held(locks, lease, write)
   return status
 end
 
--- The fast path (uncontended-mutex-path.lua) for one lock. Returns the status, or nil if it didn't call `write`.
+-- The fast path (uncontended-mutex-path.lua) for one lock. Returns the status, or nil if it didn't call
+-- `write`.
 function WriteOnce.run_fast(lease, write)
   local mutex = not receipt and FastPath.find_own(lease)
   if not mutex or tonumber(mutex.fence) ~= lease.fence or FastPath.has_expired(mutex) then return nil end

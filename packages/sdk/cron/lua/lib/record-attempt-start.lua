@@ -1,4 +1,5 @@
--- The writes that begin-attempt.lua makes to start an attempt. `call`: { args, task, job }, from `Begin.read`.
+-- The writes that begin-attempt.lua makes to start an attempt. `call`: { args, task, job }, from
+-- `Begin.read`.
 local Calls = require('jobs.recent-start-calls')
 local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
@@ -22,9 +23,9 @@ local RUNS_PER_TRIM = 15
 -- Schedulers start a run at most an hour early.
 local MAX_EARLY_START_MS = 3600000
 
--- Returns the scheduled time to store on the job, capped at MAX_EARLY_START_MS from now, or nil if the occurrence
--- is an ID. Stored times only increase, so without the cap, a machine whose date is in the future would hide
--- every missed run until that date.
+-- Returns the scheduled time to store on the job, capped at MAX_EARLY_START_MS from now, or nil if the
+-- occurrence is an ID. Stored times only increase, so without the cap, a machine whose date is in the future
+-- would hide every missed run until that date.
 local function credible_time(args)
   return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_START_MS)
 end

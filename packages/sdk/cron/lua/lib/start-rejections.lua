@@ -1,5 +1,5 @@
--- Builds begin-attempt.lua's replies for calls that can't start. If the reply is final, the call is added to the
--- history.
+-- Builds begin-attempt.lua's replies for calls that can't start. If the reply is final, the call is added to
+-- the history.
 -- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.server-clock')
 local Job = require('jobs.job-record')

@@ -97,8 +97,8 @@ export function withEventBridge<
       ms: context.getRemainingTimeInMillis(),
       settingName: "the function's timeout",
     };
-    // With the default `waitMs` from `createInvocationHandler`, the call would wait for nearly all of a short timeout, then start
-    // work that can't finish. Waiting past the next run would let a slow job build a backlog.
+    // With the default `waitMs` from `createInvocationHandler`, the call would wait for nearly all of a short timeout,
+    // then start work that can't finish. Waiting past the next run would let a slow job build a backlog.
     const waitMs = Math.floor(
       Math.min(reportedTimeLimit.ms / 2, msUntilNextRateRun(options.schedule, scheduledAt)),
     );

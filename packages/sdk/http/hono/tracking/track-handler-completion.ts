@@ -12,7 +12,8 @@ import {
 
 // Tracks the work downstream of `idempotency` or `lockRoute` to completion and finds the handler's own response.
 //
-// Read observe-downstream-middleware.ts next, then record-middleware-result.ts. The other files only matter after a timeout responds.
+// Read observe-downstream-middleware.ts next, then record-middleware-result.ts. The other files only matter after a
+// timeout responds.
 
 /** The downstream work: the handler and any middleware in between. */
 export interface HandlerTracker {

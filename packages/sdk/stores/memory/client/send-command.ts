@@ -2,8 +2,8 @@ import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
 import type { CommandCall, Commands } from "../command-registry.ts";
 import type { CommandContext } from "../database/database.ts";
 
-// Every command is sent through the store's `run` method, as a script object that holds a `CommandCall` instead of Lua. As
-// with any other store, a wrapper (`{ ...store, run }`) can then count, delay, duplicate, or fail requests.
+// Every command is sent through the store's `run` method, as a script object that holds a `CommandCall` instead of Lua.
+// As with any other store, a wrapper (`{ ...store, run }`) can then count, delay, duplicate, or fail requests.
 
 export interface CommandCallScript extends Script {
   readonly call: CommandCall;

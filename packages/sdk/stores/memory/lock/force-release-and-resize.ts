@@ -9,8 +9,8 @@ import { advanceLockState } from "./waiter-queue.ts";
 // Operator commands. `callId` identifies each call so that a retry doesn't undo later changes.
 
 /**
- * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `leaseFilter` to revoke just
- * that lease.
+ * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `leaseFilter` to
+ * revoke just that lease.
  */
 export function forceRelease(
   context: CommandContext,

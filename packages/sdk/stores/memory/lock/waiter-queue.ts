@@ -8,8 +8,8 @@ import type { Lock, LockRequest, Waiter } from "./lock-state.ts";
 const SKIPPED_WAITER_TTL_MS = 120_000;
 
 /**
- * Brings a lock up to date. Commands call this before reading a lock and after changing it. `callingWaiter` is the waiter that
- * sent the current request. It learns the outcome from the response, so it isn't notified.
+ * Brings a lock up to date. Commands call this before reading a lock and after changing it. `callingWaiter` is the
+ * waiter that sent the current request. It learns the outcome from the response, so it isn't notified.
  */
 export function advanceLockState(context: CommandContext, lock: Lock, callingWaiter?: Waiter): void {
   pruneStaleEntries(lock, context.now);

@@ -104,7 +104,10 @@ function ModeBadge({ mode, weight }: { mode: string; weight: number }) {
   return <span class="kind">{mode}</span>;
 }
 
-/** Returns the props for `HolderLabel`. Drops metadata that's a plain string, because `ExtraMetadata` already displays it. */
+/**
+ * Returns the props for `HolderLabel`. Drops metadata that's a plain string, because `ExtraMetadata` already displays
+ * it.
+ */
 function toLabelProps<T extends { readonly metadata?: unknown }>({ metadata, ...rest }: T) {
   return { ...rest, metadata: typeof metadata === "string" ? undefined : metadata };
 }

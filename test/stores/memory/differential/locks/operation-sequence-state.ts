@@ -59,7 +59,9 @@ export class LockSequenceState {
     return this.#arguments.get(operation) as T;
   }
 
-  /** Sends a request to both stores and compares replies, notifications, and locks. `callerNonce` is a waiter's nonce. */
+  /**
+   * Sends a request to both stores and compares replies, notifications, and locks. `callerNonce` is a waiter's nonce.
+   */
   async send(request: (commands: StoreCommands) => Promise<unknown>, callerNonce?: string): Promise<void> {
     const { sides } = this;
     const queues = LOCK_NAMES.map((name) => ({ name, waiters: this.queue(name) }));
